@@ -141,9 +141,9 @@ final class ReleasedFilesTest {
     @ParameterizedTest
     @CsvSource({
         "1741c1c, linearizable register, stale read of k1",
-        "a182eaa1, invariants, reads wait for a quorum",
+        "a182eaa1, invariants, a read was served without a quorum",
         "437e636e, declared-lists, second declaration",
-        "e6e91d45, invariants, reads wait for a quorum"
+        "e6e91d45, invariants, a read was served without a quorum"
     })
     void judgesVerifiesAndRepeatsRecords(String release, String check, String sentence)
             throws IOException {

@@ -5,6 +5,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.linear.Descriptions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -70,11 +71,16 @@ final class CutOffNodes {
         if (!(finding.verdict() instanceof Verdict.Violated(String sentence, var evidence))) {
             return finding;
         }
+        // The sentence describes only the first piece. If that has the nodes' own records, they say
+        // more.
+        Evidence piece = evidence.getFirst();
+        if (!piece.nodeFacts().isEmpty()) {
+            return finding;
+        }
         Optional<Isolation> isolation =
-                evidence.stream()
-                        // The last operation of a piece is the one that cannot be.
-                        .flatMap(piece ->
-                                piece.operations().stream().sorted(Comparator.reverseOrder()))
+                piece.operations().stream()
+                        // The last operation is the one that no order explains.
+                        .sorted(Comparator.reverseOrder())
                         .map(history::operation)
                         .flatMap(it -> isolations.stream().filter(one -> one.contains(it)))
                         .findFirst();
@@ -151,10 +157,10 @@ final class CutOffNodes {
         }
         List<String> served = new ArrayList<>();
         if (writes > 0) {
-            served.add("acknowledged " + count(writes, "write"));
+            served.add("acknowledged " + Descriptions.many(writes, "write"));
         }
         if (reads > 0) {
-            served.add("answered " + count(reads, "read"));
+            served.add("answered " + Descriptions.many(reads, "read"));
         }
         return String.format(
                 Locale.ROOT,
@@ -162,9 +168,5 @@ final class CutOffNodes {
                 isolation.node,
                 isolation.sinceNanos / 1e9,
                 String.join(" and ", served));
-    }
-
-    private static String count(int number, String what) {
-        return String.format(Locale.ROOT, "%,d %s%s", number, what, number == 1 ? "" : "s");
     }
 }

@@ -52,7 +52,9 @@ abstract class DataRules {
         all.put("broken", breaches.counts());
         List<Evidence> evidence =
                 breaches.first().stream()
-                        .map(it -> new Evidence(it.whole(), it.operations(), List.of()))
+                        .map(it ->
+                                new Evidence(it.whole(), it.operations(), List.of())
+                                        .breaking(it.rule()))
                         .toList();
         List<Rule> rules = Rule.of(Rule.Kind.DATA, breaches.counts().keySet());
         return Finding.of(name, evidence, open, valid, rules, all);

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// @param steps for a cycle of transactions: why each comes before the next, and the last before the first; otherwise empty
 /// @param site what failed and where, if that says more than the kind
 /// @param rows the rows that the sentence quotes, if a check without code has found some
+/// @param rule the name of the broken [Rule]; empty if the check names none for this piece
+/// @param atNanos when an observer saw it, on the clock of the history; null if only its operations and records have times
 public record Evidence(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String kind,
         String sentence,
@@ -32,13 +34,29 @@ public record Evidence(
         @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
                 @Nullable FailureSite site,
         @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
-                @Nullable OffendingRows rows) {
+                @Nullable OffendingRows rows,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String rule,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
+                @Nullable Long atNanos) {
     public Evidence {
         sentence = Printable.line(sentence);
         operations = List.copyOf(operations);
         nodeFacts = List.copyOf(nodeFacts);
         unknownOutcomes = List.copyOf(unknownOutcomes);
         steps = steps.stream().map(Printable::line).toList();
+    }
+
+    /// Evidence without a rule and a time of its own.
+    public Evidence(
+            String kind,
+            String sentence,
+            List<Integer> operations,
+            List<NodeFact> nodeFacts,
+            List<UnknownOutcome> unknownOutcomes,
+            List<String> steps,
+            @Nullable FailureSite site,
+            @Nullable OffendingRows rows) {
+        this(kind, sentence, operations, nodeFacts, unknownOutcomes, steps, site, rows, "", null);
     }
 
     /// Evidence without a site.
@@ -72,22 +90,85 @@ public record Evidence(
     }
 
     Evidence with(List<UnknownOutcome> outcomes) {
-        return new Evidence(kind, sentence, operations, nodeFacts, outcomes, steps, site, rows);
+        return new Evidence(
+                kind, sentence, operations, nodeFacts, outcomes, steps, site, rows, rule, atNanos);
     }
 
     Evidence at(@Nullable FailureSite other) {
         return new Evidence(
-                kind, sentence, operations, nodeFacts, unknownOutcomes, steps, other, rows);
+                kind,
+                sentence,
+                operations,
+                nodeFacts,
+                unknownOutcomes,
+                steps,
+                other,
+                rows,
+                rule,
+                atNanos);
     }
 
     @Internal
     public Evidence withRows(@Nullable OffendingRows others) {
         return new Evidence(
-                kind, sentence, operations, nodeFacts, unknownOutcomes, steps, site, others);
+                kind,
+                sentence,
+                operations,
+                nodeFacts,
+                unknownOutcomes,
+                steps,
+                site,
+                others,
+                rule,
+                atNanos);
     }
 
     @Internal
     public Evidence withNodeFacts(List<NodeFact> facts) {
-        return new Evidence(kind, sentence, operations, facts, unknownOutcomes, steps, site, rows);
+        return new Evidence(
+                kind,
+                sentence,
+                operations,
+                facts,
+                unknownOutcomes,
+                steps,
+                site,
+                rows,
+                rule,
+                atNanos);
+    }
+
+    Evidence breaking(String name) {
+        return new Evidence(
+                kind,
+                sentence,
+                operations,
+                nodeFacts,
+                unknownOutcomes,
+                steps,
+                site,
+                rows,
+                name,
+                atNanos);
+    }
+
+    Evidence seenAt(long nanos) {
+        return new Evidence(
+                kind,
+                sentence,
+                operations,
+                nodeFacts,
+                unknownOutcomes,
+                steps,
+                site,
+                rows,
+                rule,
+                nanos);
+    }
+
+    /// Its kind, or else its rule; empty if it has neither. Pieces with the same symptom are similar.
+    @Internal
+    public String symptom() {
+        return kind.isEmpty() ? rule : kind;
     }
 }

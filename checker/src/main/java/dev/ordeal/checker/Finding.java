@@ -79,6 +79,12 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
         return LinearizableCheck.isName(check);
     }
 
+    /// Whether it compares the logs that the nodes applied.
+    @Internal
+    public boolean isAboutCommits() {
+        return check.equals(NodeChecks.COMMIT);
+    }
+
     @Internal
     public Finding withWarnings(List<String> warnings) {
         return new Finding(check, verdict, rules, details.withWarnings(warnings));

@@ -28,8 +28,11 @@ final class Invariants {
         for (NemesisEvent event : history.nemesis()) {
             if (event instanceof NemesisEvent.RuleBroken breach && selected.test(breach.rule())) {
                 rules.add(breach.rule());
-                String sentence = breach.rule() + ": " + breach.sentence();
-                broken.add(new Evidence(timed(sentence, breach.timeNanos()), List.of(), List.of()));
+                String sentence = Titles.of(name, breach.rule()) + ": " + breach.sentence();
+                broken.add(
+                        new Evidence(timed(sentence, breach.timeNanos()), List.of(), List.of())
+                                .breaking(breach.rule())
+                                .seenAt(breach.timeNanos()));
             }
         }
         Map<String, Object> figures = Map.of("rules broken", List.copyOf(rules));

@@ -8,6 +8,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.linear.Linearizability;
 import dev.ordeal.checker.model.Model;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,18 @@ public final class Judge {
         findings.sort(Comparator.comparingInt(Judge::place));
         boolean explain = !run.nodes().isEmpty() && findings.stream().anyMatch(Finding::isViolated);
         List<Finding> all = explain ? explained(findings, run, checks.committed(run)) : findings;
-        return new Judgement(CutOffNodes.named(all, run.history()));
+        return new Judgement(CutOffNodes.named(worstFirst(all), run.history()));
+    }
+
+    /// A mistake inside the nodes violates several checks. The violation that matters most to clients then gives the verdict its
+    /// sentence. Otherwise the checks keep their order, on which the ids of their bugs depend.
+    private static List<Finding> worstFirst(List<Finding> findings) {
+        List<Finding> violated = findings.stream().filter(Finding::isViolated).toList();
+        if (violated.stream().map(Finding::check).noneMatch(CheckRole.INTERNAL_CHECKS::contains)) {
+            return findings;
+        }
+        Finding worst = Collections.min(violated, Comparator.comparing(Severity::of));
+        return new Judgement(findings).startingWith(worst.check()).findings();
     }
 
     /// Causes come before their effects: a node that ended may have lost data, and a broken rule says why there was no progress.

@@ -1,6 +1,7 @@
 package dev.ordeal.checker;
 
 import dev.ordeal.checker.api.Internal;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,6 +15,21 @@ public record Judgement(List<Finding> findings) {
     /// The findings that are violations, in the order of the checks. Lost data matters more than a line in a log, so that comes last.
     public List<Finding> violated() {
         return ranked().filter(Finding::isViolated).toList();
+    }
+
+    /// The same findings, with the violation of this check before the other violations.
+    @Internal
+    public Judgement startingWith(String check) {
+        List<Finding> violated = violated();
+        List<Finding> reordered = new ArrayList<>(findings);
+        violated.stream()
+                .skip(1)
+                .filter(finding -> finding.check().equals(check))
+                .forEach(finding -> {
+                    reordered.remove(finding);
+                    reordered.add(reordered.indexOf(violated.getFirst()), finding);
+                });
+        return new Judgement(reordered);
     }
 
     private Stream<Finding> ranked() {

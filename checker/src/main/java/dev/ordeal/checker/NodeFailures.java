@@ -52,7 +52,8 @@ final class NodeFailures {
             String kind = kind(rule, failed.reason());
             failures.add(
                     new Evidence(kind, sentence, List.of(), log, List.of(), List.of())
-                            .at(failed.site()));
+                            .at(failed.site())
+                            .seenAt(failed.timeNanos()));
         }
         String were = excused == 1 ? "was" : "were";
         String others = ", except for %s that %s to be expected".formatted(excused, were);

@@ -30,7 +30,7 @@ class InvariantsTest {
                         violated ->
                                 assertThat(violated.sentence())
                                         .isEqualTo(
-                                                "election safety: n1 and n2 both lead term 3 (at 1.500 s)"));
+                                                "the rule \"election safety\" was broken: n1 and n2 both lead term 3 (at 1.500 s)"));
     }
 
     @Test

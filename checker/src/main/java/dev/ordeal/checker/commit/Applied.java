@@ -1,5 +1,7 @@
 package dev.ordeal.checker.commit;
 
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.linear.Descriptions;
 import org.jspecify.annotations.Nullable;
 
 /// A record that a node applied an entry of the log to its state machine.
@@ -43,16 +45,17 @@ public record Applied(String node, int incarnation, long nanos, Entry entry) {
 
         /// What it was, and what it did: `c1-1 (write x=5)`.
         String words() {
-            String what = command == null ? kind : command;
-            String changed = key == null ? "" : " " + key + "=" + value;
-            String did = op == null ? "" : " (" + op + changed + ")";
-            return what + did + effect();
+            return request() + effect();
         }
-    }
 
-    /// The index and the term, in words.
-    String place() {
-        return "index %s of term %s".formatted(entry.index, entry.term);
+        /// The same without its effect.
+        @Internal
+        public String request() {
+            String what = command == null ? kind : command;
+            String written = value == null ? "" : "=" + Descriptions.value(value);
+            String changed = key == null ? "" : " " + Descriptions.value(key) + written;
+            return what + (op == null ? "" : " (" + op + changed + ")");
+        }
     }
 
     public long index() {
@@ -73,7 +76,8 @@ public record Applied(String node, int incarnation, long nanos, Entry entry) {
     }
 
     /// Whether the node went on from a snapshot that ends with this entry.
-    boolean isSnapshot() {
+    @Internal
+    public boolean isSnapshot() {
         return entry.kind.equals("snapshot");
     }
 

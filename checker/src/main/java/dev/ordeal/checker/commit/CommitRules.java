@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /// Checks that the nodes applied one log, and that this log agrees with the responses to clients (Raft §5.4.3, State Machine
@@ -32,6 +33,15 @@ public record CommitRules(
 
     /// The rule that is broken if a leader counted a node that had not stored an entry. It needs the records of all nodes.
     public static final String STORED = "a majority stores what a leader commits";
+
+    private static final String ONCE = "a command takes effect once";
+    private static final String REAL_TIME = "commit order keeps real time";
+    private static final String FAILED = "no failed write is committed";
+    private static final String AS_ASKED = "what is committed is what was asked";
+
+    /// The rules that compare the log with what clients asked and were told.
+    public static final Set<String> ABOUT_CLIENTS =
+            Set.of(ACKNOWLEDGED, ONCE, REAL_TIME, FAILED, AS_ASKED);
 
     private static final int BYTES_AN_ENTRY = 250;
 
@@ -125,7 +135,13 @@ public record CommitRules(
                         life,
                         end,
                         evidence(furthest),
-                        new NodeFact(node.node(), life, end, started.lastTerm(), found));
+                        new NodeFact(
+                                node.node(),
+                                life,
+                                end,
+                                started.lastTerm(),
+                                found,
+                                started.nanos()));
             }
         }
     }
@@ -159,20 +175,8 @@ public record CommitRules(
             budget.step();
             Applied entry = log.at(snapshot.index());
             Applied known = entry != null ? entry : firstAt.putIfAbsent(snapshot.index(), snapshot);
-            if (known == null) {
-                continue;
-            }
-            if (known.term() != snapshot.term() || !known.entry().sameState(snapshot.entry())) {
-                breaches.add(
-                        "a snapshot is what the log made: %s went on in its life %s from a snapshot up to %s with the state %s, but %s has the state %s after %s",
-                        snapshot.node(),
-                        snapshot.incarnation(),
-                        snapshot.place(),
-                        snapshot.entry().digest(),
-                        known.node(),
-                        known.entry().digest(),
-                        known.place(),
-                        evidence(known, snapshot));
+            if (known != null) {
+                Divergence.of(known, snapshot).ifPresent(this::add);
             }
         }
     }
@@ -183,58 +187,23 @@ public record CommitRules(
             budget.take(BYTES_AN_ENTRY);
             return;
         }
-        if (known.entry().equals(entry.entry())) {
-            return;
-        }
-        if (!known.entry().content().equals(entry.entry().content())) {
-            String rule =
-                    known.node().equals(entry.node())
-                            ? "a restarted node agrees with its former life"
-                            : "one entry for each index";
-            differ(rule, known, entry);
-        } else if (!known.entry().sameState(entry.entry())) {
-            statesDiffer(known, entry);
-        } else if (known.applied() != entry.applied()) {
-            differ("an entry takes effect on all nodes or on none", known, entry);
-        }
+        Divergence.of(known, entry).ifPresent(this::add);
     }
 
-    private void differ(String rule, Applied known, Applied entry) {
+    private void add(Divergence divergence) {
         breaches.add(
-                rule + ": %s applied %s of term %s at index %s, but %s applied %s of term %s there",
-                who(known, entry),
-                entry.entry().words(),
-                entry.term(),
-                entry.index(),
-                whoElse(known, entry),
-                known.entry().words(),
-                known.term(),
-                evidence(known, entry));
+                divergence.rule() + ": %s",
+                divergence.sentence(),
+                evidence(divergence.one(), divergence.other()));
     }
 
-    private void statesDiffer(Applied known, Applied entry) {
-        breaches.add(
-                "digests agree: after index %s, %s, %s had the state %s, but %s had the state %s: the same log gave different states",
-                entry.index(),
-                entry.entry().words(),
-                who(known, entry),
-                entry.entry().digest(),
-                whoElse(known, entry),
-                known.entry().digest(),
-                evidence(known, entry));
-    }
-
-    /// The names in a sentence for the node that recorded `entry`, and for the one that recorded `known`.
-    private static String who(Applied known, Applied entry) {
-        return known.node().equals(entry.node())
-                ? "%s in its life %s".formatted(entry.node(), entry.incarnation())
-                : entry.node();
-    }
-
-    private static String whoElse(Applied known, Applied entry) {
-        return known.node().equals(entry.node())
-                ? "in its life " + known.incarnation() + " it"
-                : known.node();
+    /// The breach at the lowest index where the nodes' records differ. [#check] goes node by node and keeps only a few cases, so it may
+    /// lack this one.
+    public static Optional<Breaches.Breach> firstDivergence(
+            History history, List<NodeStreams> nodes, Committed log, Budget budget) {
+        CommitRules rules = new CommitRules(history, log, budget, new Breaches(history), List.of());
+        Divergence.first(nodes).ifPresent(rules::add);
+        return rules.breaches.first().stream().findFirst();
     }
 
     /// The records of entries, and the operations that asked for them.
@@ -282,7 +251,7 @@ public record CommitRules(
                 if (command.effect <= place) {
                     Applied former = Objects.requireNonNull(command.effective);
                     breaches.add(
-                            "a command takes effect once: %s took effect at index %s and again at index %s",
+                            ONCE + ": %s took effect at index %s and again at index %s",
                             entry.entry().words(),
                             former.index(),
                             entry.index(),
@@ -299,7 +268,8 @@ public record CommitRules(
             }
             if (latestEntry != null && history.returnRank(operation) < history.invokeRank(latest)) {
                 breaches.add(
-                        "commit order keeps real time: %s was acknowledged before %s was invoked, but was committed behind it, at index %s after index %s",
+                        REAL_TIME
+                                + ": %s was acknowledged before %s was invoked, but was committed behind it, at index %s after index %s",
                         breaches.the(operation),
                         breaches.the(latest),
                         entry.index(),
@@ -323,15 +293,17 @@ public record CommitRules(
             Applied any = command.first;
             if (history.outcome(i) == Outcome.FAILED && entry != null) {
                 breaches.add(
-                        "no failed write is committed: %s failed (%s), but it took effect at index %s",
-                        client, history.error(i), entry.index(), fact(entry));
+                        FAILED + ": %s failed (%s), but it took effect at index %s",
+                        client,
+                        history.error(i),
+                        entry.index(),
+                        fact(entry));
             } else if (history.outcome(i) == Outcome.OK && any == null) {
-                breaches.add(
-                        ACKNOWLEDGED + ": %s was acknowledged, but no node ever applied it",
-                        client);
+                missing(i);
             } else if (history.outcome(i) == Outcome.OK && any != null && entry == null) {
                 String had =
-                        "index %s had no effect: %s".formatted(any.index(), any.entry().result());
+                        "index %s had no effect on %s: %s"
+                                .formatted(any.index(), any.node(), any.entry().result());
                 breaches.add(
                         ACKNOWLEDGED + ": %s was acknowledged as done, but %s",
                         client,
@@ -339,6 +311,25 @@ public record CommitRules(
                         fact(any));
             }
         }
+    }
+
+    /// An acknowledged operation is not in the log. If the nodes disagree, some of them may still have applied it.
+    private void missing(int operation) {
+        List<Applied> records = log.displaced(history.command(operation));
+        if (records.isEmpty()) {
+            breaches.add(
+                    ACKNOWLEDGED + ": %s was acknowledged, but no node ever applied it",
+                    breaches.the(operation));
+            return;
+        }
+        Applied kept = records.getFirst();
+        Applied instead = Objects.requireNonNull(log.at(kept.index()));
+        breaches.add(
+                ACKNOWLEDGED + ": %s was acknowledged; %s",
+                breaches.the(operation),
+                new Divergence(kept, instead).sentence(),
+                fact(kept),
+                fact(instead));
     }
 
     /// A committed command must equal the client's request.
@@ -356,8 +347,11 @@ public record CommitRules(
                         || asked.equals(String.valueOf(entry.value()));
         if (!sameKey || (plain && !sameValue)) {
             breaches.add(
-                    "what is committed is what was asked: %s was committed as %s at index %s",
-                    breaches.the(operation), entry.words(), entry.index(), fact(applied));
+                    AS_ASKED + ": %s was committed as %s at index %s",
+                    breaches.the(operation),
+                    entry.words(),
+                    entry.index(),
+                    fact(applied));
         }
     }
 }

@@ -34,6 +34,9 @@ public final class Committed {
 
     private final Map<String, Command> byId;
 
+    /// By command, the records that are not in this log, because an earlier node has another command at their index.
+    private final Map<String, List<Applied>> displaced = new HashMap<>();
+
     /// A command of a client, in its history, in the log or in both.
     static final class Command {
         /// The last operation that requested it; -1 if there is none.
@@ -57,8 +60,15 @@ public final class Committed {
     public Committed(History history, List<NodeStreams> nodes) {
         for (NodeStreams node : nodes) {
             for (Applied entry : node.applied()) {
-                if (!entry.isSnapshot() && at(entry.index()) == null) {
+                if (entry.isSnapshot()) {
+                    continue;
+                }
+                Applied known = at(entry.index());
+                String id = entry.command();
+                if (known == null) {
                     page[place(entry.index())] = entry;
+                } else if (id != null && !id.equals(known.command())) {
+                    displaced.computeIfAbsent(id, first -> new ArrayList<>()).add(entry);
                 }
             }
         }
@@ -132,5 +142,10 @@ public final class Committed {
     /// The command with this name, if the history or the log has one.
     @Nullable Command withId(String id) {
         return byId.get(id);
+    }
+
+    /// The records of a command on nodes whose logs differ from this one.
+    List<Applied> displaced(@Nullable String id) {
+        return displaced.getOrDefault(id, List.of());
     }
 }

@@ -48,12 +48,12 @@ public final class ElectionRules {
         nodes.forEach(rules::majorities);
     }
 
-    private static NodeFact fact(NodeStreams node, int incarnation, long term, String what) {
-        return new NodeFact(node.node(), incarnation, 0, term, what);
+    private static NodeFact fact(NodeStreams node, NodeEvent event, long term, String what) {
+        return new NodeFact(node.node(), event.incarnation(), 0, term, what, event.nanos());
     }
 
     private static NodeFact became(NodeStreams node, Role leader) {
-        return fact(node, leader.incarnation(), leader.term(), "became leader");
+        return fact(node, leader, leader.term(), "became leader");
     }
 
     /// Compares each leader's configuration with the votes that the others recorded. A node without records of configurations is
@@ -111,13 +111,20 @@ public final class ElectionRules {
                         .add(node.node());
             }
             NodeFact known = ballots.get(term);
-            NodeFact ballot = fact(node, event.incarnation(), term, "voted for " + vote);
+            NodeFact ballot = fact(node, event, term, "voted for " + vote);
             NodeFact other = known == null || known.what().equals(ballot.what()) ? null : known;
             if (event instanceof Started started && other != null) {
                 String found = vote == null ? "no vote" : "a vote for " + vote;
                 long last = Math.max(0, started.lastIndex());
                 int life = started.incarnation();
-                NodeFact now = new NodeFact(node.node(), life, last, term, "started with " + found);
+                NodeFact now =
+                        new NodeFact(
+                                node.node(),
+                                life,
+                                last,
+                                term,
+                                "started with " + found,
+                                started.nanos());
                 breaches.add(
                         "a vote outlives a restart: %s %s in term %s, but found %s in that term when it started again: it could vote twice",
                         node.node(), other.what(), term, found, other, now);
@@ -135,7 +142,7 @@ public final class ElectionRules {
     }
 
     private void terms(NodeStreams node) {
-        NodeFact durable = fact(node, 0, 0, "");
+        NodeFact durable = new NodeFact(node.node(), 0, 0, 0, "");
         long last = 0;
         int life = 0;
         for (NodeEvent event : node.events()) {
@@ -149,12 +156,12 @@ public final class ElectionRules {
                             && !(event instanceof Role role && role.role().equals("pre-candidate"));
             long term = enters ? event.currentTerm() : last;
             if (event instanceof Started && term < durable.term()) {
-                NodeFact again = fact(node, life, term, "started in term " + term);
+                NodeFact again = fact(node, event, term, "started in term " + term);
                 breaches.add(
                         "terms never go back: %s had %s in term %s, but started again in term %s",
                         node.node(), durable.what(), durable.term(), term, durable, again);
             } else if (term < last) {
-                NodeFact back = fact(node, life, term, "was in term " + last + " before");
+                NodeFact back = fact(node, event, term, "was in term " + last + " before");
                 breaches.add(
                         "terms never go back: %s went back from term %s to term %s",
                         node.node(), last, term, back);
@@ -168,7 +175,7 @@ public final class ElectionRules {
                         default -> "";
                     };
             if (!by.isEmpty() && term > durable.term()) {
-                durable = fact(node, life, term, by);
+                durable = fact(node, event, term, by);
             }
         }
     }

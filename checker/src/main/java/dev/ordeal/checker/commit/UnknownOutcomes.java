@@ -57,6 +57,10 @@ public final class UnknownOutcomes {
         String words = Descriptions.timed(history, operation);
         Command command = log.ofOperation(operation);
         Applied entry = command == null ? null : command.entry();
+        List<Applied> displaced = log.displaced(history.command(operation));
+        if (entry == null && !displaced.isEmpty()) {
+            entry = displaced.getFirst();
+        }
         String committed =
                 entry == null
                         ? " was never committed, as far as any node recorded"

@@ -2,6 +2,13 @@ package dev.ordeal.checker.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.Expectations;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.Rule;
+import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.commit.Breaches.Breach;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryBuilder;
@@ -97,10 +104,35 @@ class CommitRulesTest {
         only(
                 breaches,
                 "one entry for each index",
-                "n2 applied c9-9 (write k1=b) of term 2 at index 3, but n1 applied c1-1 (write k1=b) of term 2 there");
+                "at index 3, n1 applied c1-1 (write k1=b) of term 2, but n2 applied c9-9 (write k1=b) of term 2");
         assertThat(breaches.get(0).operations()).containsExactly(1);
         assertThat(breaches.get(0).facts())
-                .contains(new NodeFact("n1", 1, 3, 2, "applied c1-1 (write k1=b)"));
+                .contains(new NodeFact("n1", 1, 3, 2, "applied c1-1 (write k1=b)", 30L));
+    }
+
+    @Test
+    void theVerdictNamesTheLowestIndexThatDiffersAndKeepsItsRules() {
+        List<NodeStreams> nodes =
+                List.of(
+                        streams("n1", N1.replace("c1-1", "c9-9"), ""),
+                        streams("n2", N2, ""),
+                        streams("n3", N1.replace("n1", "n3").replace("c0-1", "c8-8"), ""));
+        Finding finding =
+                new Judge()
+                        .check(
+                                "commit",
+                                new RunRecord(
+                                        history, nodes, List.of("commit"), Expectations.none()),
+                                Bounds.defaults());
+
+        assertThat(finding.verdict().sentence())
+                .startsWith("the nodes' logs diverged: at index 2, n1 applied c0-1");
+        assertThat(finding.rules())
+                .extracting(Rule::name)
+                .containsExactly(CommitRules.ACKNOWLEDGED, "one entry for each index");
+        assertThat(((Verdict.Violated) finding.verdict()).evidence().get(1).sentence())
+                .startsWith("an acknowledged write was lost: ")
+                .contains("at index 3, n2 applied c1-1", "but n1 applied c9-9");
     }
 
     @Test
@@ -112,7 +144,7 @@ class CommitRulesTest {
                 commit(N1 + again),
                 "a restarted node agrees with its former life",
                 "n1 in its life 2",
-                "in its life 1 it");
+                "n1 in its life 1");
     }
 
     @Test
@@ -120,7 +152,9 @@ class CommitRulesTest {
         only(
                 commit(N1, N2.replace("d3", "d9")),
                 "digests agree",
-                "after index 3, c1-1 (write k1=b), n2 had the state d9, but n1 had the state d3");
+                "at index 3, n1",
+                "had the state d3, but n2",
+                "had the state d9");
     }
 
     @Test
@@ -155,13 +189,13 @@ class CommitRulesTest {
         only(
                 commit(N1, snapshot(1, 3, 2, "d9")),
                 "a snapshot is what the log made",
-                "n2 went on in its life 1 from a snapshot up to index 3 of term 2 with the state d9, but n1 has the state d3 after index 3 of term 2");
+                "at index 3, n1 applied c1-1 (write k1=b) of term 2 and had the state d3, but n2 loaded a snapshot of term 2 and had the state d9");
         only(commit(N1, snapshot(1, 3, 1, "d3")), "a snapshot is what the log made", "of term 1");
         assertThat(commit(N1, snapshot(1, 7, 2, "d7") + snapshot(2, 7, 2, "d7"))).isEmpty();
         only(
                 commit(N1, snapshot(1, 7, 2, "d7") + snapshot(2, 7, 2, "d8")),
                 "a snapshot is what the log made",
-                "the state d8, but n2 has the state d7 after index 7");
+                "the state d7, but n2 in its life 2 loaded a snapshot of term 2 and had the state d8");
     }
 
     @Test
@@ -172,7 +206,7 @@ class CommitRulesTest {
                 "a snapshot never takes a node back",
                 "n2 had applied index 4 when it installed a snapshot that ends at index 2");
         assertThat(breaches.get(0).facts())
-                .containsExactly(new NodeFact("n2", 1, 2, 1, "went on from a snapshot"));
+                .containsExactly(new NodeFact("n2", 1, 2, 1, "went on from a snapshot", 9L));
     }
 
     @Test
@@ -194,8 +228,7 @@ class CommitRulesTest {
                                 "\"value\":\"b\",\"applied\":true",
                                 "\"value\":\"b\",\"applied\":false,\"result\":\"duplicate\"")),
                 "an entry takes effect on all nodes or on none",
-                "n2 applied c1-1 (write k1=b), without effect: duplicate of term",
-                "at index 3, but n1 applied c1-1 (write k1=b) of term");
+                "at index 3, n1 applied c1-1 (write k1=b) of term 2, but n2 applied c1-1 (write k1=b) of term 2 without effect");
     }
 
     @Test
@@ -206,7 +239,7 @@ class CommitRulesTest {
                                 "\"value\":\"b\",\"applied\":true",
                                 "\"value\":\"b\",\"applied\":false,\"result\":\"duplicate\"")),
                 "every acknowledged write is committed",
-                "was acknowledged as done, but index 3 had no effect: duplicate");
+                "was acknowledged as done, but index 3 had no effect on n1: duplicate");
     }
 
     @Test

@@ -99,8 +99,8 @@ class MembershipRulesTest {
                         "n1 used the members n1 n1 from the entry at index 2 of term 1, but had applied noop of term 2 there");
         assertThat(breaches.getFirst().facts())
                 .containsExactly(
-                        new NodeFact("n1", 1, 2, 1, "used the members n1 n1"),
-                        new NodeFact("n1", 1, 2, 2, "applied noop"));
+                        new NodeFact("n1", 1, 2, 1, "used the members n1 n1", 0L),
+                        new NodeFact("n1", 1, 2, 2, "applied noop", 0L));
     }
 
     @Test

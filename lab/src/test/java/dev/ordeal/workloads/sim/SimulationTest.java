@@ -182,7 +182,8 @@ final class SimulationTest {
         assertThat(judgement.violated())
                 .singleElement()
                 .satisfies(it ->
-                        assertThat(it.verdict().sentence()).startsWith("a new cluster answers: "));
+                        assertThat(it.verdict().sentence())
+                                .startsWith("the new cluster did not answer: "));
         assertThat(judgement.findings()).extracting(Finding::check).contains("record");
     }
 

@@ -46,7 +46,7 @@ final class UsualWorkTest {
     void nodesThatKeepEachOtherBusyDoNotStallTheSimulation() {
         Verdict verdict =
                 Simulated.run(Draw.of(new Register(), 46, null, "heartbeat-storm")).verdict();
-        assertThat(verdict.sentence()).startsWith("nodes come to rest: ");
+        assertThat(verdict.sentence()).startsWith("the nodes never came to rest: ");
     }
 
     @Tag("nightly")

@@ -122,7 +122,10 @@ public final class SimulatedCluster implements Cluster {
         this.directory = directory;
         this.time = time;
         this.conditions = conditions;
-        this.messages = recorded ? new MessageLog() : null;
+        this.messages =
+                recorded
+                        ? new MessageLog(breaches.first().thenApply(breach -> time.nanos()))
+                        : null;
         Optional<Path> evidence = recorded ? Optional.of(directory) : Optional.empty();
         Setting setting = new Setting(this.ids, time, breaches, evidence);
         this.deployment = system.deploy(setting, conditions.tuning(), bug);
@@ -146,9 +149,8 @@ public final class SimulatedCluster implements Cluster {
         this.administrator = new Administrator(time, random.split(), new Members(), TIMEOUTS);
     }
 
-    /// What comes after a broken rule does not explain it.
     private void arrived(Link link, Object message) {
-        if (messages != null && !breaches.any()) {
+        if (messages != null) {
             messages.arrived(time.nanos(), link, message);
         }
     }

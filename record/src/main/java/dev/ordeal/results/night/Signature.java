@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.ordeal.checker.Severity;
+import dev.ordeal.checker.Titles;
 import dev.ordeal.results.page.HtmlPage;
 import java.util.HexFormat;
 import java.util.List;
@@ -79,9 +81,9 @@ public record Signature(
         return new Signature(system, check, "", "", List.of());
     }
 
-    /// The violation in a few words: `linearizable: stale read`.
+    /// The name under which nights store the violation: `linearizable: stale read`. Readers get the [#title].
     public String violation() {
-        return violation(check, kind.isEmpty() ? rule : kind);
+        return violation(check, symptom());
     }
 
     /// The violation and the system: `etcd: linearizable: stale read`.
@@ -103,7 +105,17 @@ public record Signature(
 
     /// For a run that may not have been shrunk. Its id has the harshest fault of its plan, but nothing has tested whether that fault matters.
     public String titleWithoutFaults() {
-        return (system.isEmpty() ? "" : system + ": ") + (kind.equals(check) ? check : violation());
+        return (system.isEmpty() ? "" : system + ": ")
+                + (kind.equals(check) ? check : violation(check, Titles.of(check, symptom())));
+    }
+
+    /// Lists of bugs begin with the most severe one.
+    public Severity severity() {
+        return Severity.of(check, symptom());
+    }
+
+    private String symptom() {
+        return kind.isEmpty() ? rule : kind;
     }
 
     /// A violation in a few words.

@@ -21,6 +21,8 @@ public record RecordedMessages(List<RecordedMessage> all, int gap, List<String> 
     private static final String GAP = "{\"leftOut\":";
     private static final Pattern RECEIVED = Pattern.compile("[0-9.]+ s from (\\S+): (.*)\\R");
 
+    private static final Pattern SENT_OR_RECEIVED = Pattern.compile("[0-9.]+ s (from|to) \\S+: ");
+
     public RecordedMessages {
         all = List.copyOf(all);
         nodes = List.copyOf(nodes);
@@ -88,6 +90,11 @@ public record RecordedMessages(List<RecordedMessage> all, int gap, List<String> 
         }
         messages.sort(Comparator.comparingLong(RecordedMessage::sentNanos));
         return new RecordedMessages(messages, -1, directory.nodeNames());
+    }
+
+    /// Whether a line of a simulated node's log stands for a message.
+    public static boolean isSimulatedMessage(String line) {
+        return SENT_OR_RECEIVED.matcher(line).lookingAt();
     }
 
     /// Whether messages between these times were left out.

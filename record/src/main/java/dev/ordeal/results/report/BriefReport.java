@@ -6,6 +6,7 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.RunFacts;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,6 +22,7 @@ final class BriefReport {
     static final int MAX_LINES = 18;
 
     private static final int MAX_NOTES = 3;
+    private static final int MAX_INDEXES = 2;
     private static final int MAX_FIELDS = 3;
     private static final int MAX_OTHER_KINDS = 2;
     private static final int MAX_OPERATIONS = 4;
@@ -41,8 +43,10 @@ final class BriefReport {
             lines.addAll(serial.getFirst().lines(MAX_FIELDS));
         }
         List<String> end = new ArrayList<>();
-        others(violated).ifPresent(line -> end.add(Summary.withoutRows(line, run.judgement())));
+        (run.isApplication() ? others(violated) : otherTitles(violated))
+                .ifPresent(line -> end.add(Summary.withoutRows(line, run.judgement())));
         end.addAll(notes(run));
+        run.chosenLogs().ifPresent(logs -> lines.addAll(logs.lines(MAX_INDEXES)));
         lines.addAll(evidence(run, violated.getFirst(), MAX_LINES - lines.size() - end.size()));
         lines.addAll(end);
         // The rows belong to the sentence, which would wrap over as many lines with them.
@@ -63,6 +67,24 @@ final class BriefReport {
                         .map(Evidence::sentence);
         Stream<String> ofOthers = violated.stream().skip(1).map(BriefReport::withCheck);
         return Stream.concat(ofFirst, ofOthers)
+                .reduce((one, other) -> one + "; " + other)
+                .map("Also violated: "::concat);
+    }
+
+    /// In a replicated system, the other violations are usually the same mistake at other times and nodes, so they are only named.
+    private static Optional<String> otherTitles(List<Finding> violated) {
+        return violated.stream()
+                .flatMap(finding ->
+                        Findings.evidence(finding).stream()
+                                .map(piece ->
+                                        Signature.violation(
+                                                finding.check(), Findings.title(finding, piece)))
+                                .distinct()
+                                .limit(
+                                        finding.equals(violated.getFirst())
+                                                ? 1 + MAX_OTHER_KINDS
+                                                : 1))
+                .skip(1)
                 .reduce((one, other) -> one + "; " + other)
                 .map("Also violated: "::concat);
     }
@@ -110,7 +132,7 @@ final class BriefReport {
         if (rows.isEmpty()) {
             return List.of();
         }
-        List<String> lines = new ArrayList<>(PageData.first(rows, maxLines - 1));
+        List<String> lines = new ArrayList<>(PageData.first(rows, Math.max(1, maxLines - 1)));
         int more = skipped + rows.size() - lines.size();
         lines.addFirst(
                 "Evidence (%s)%s"

@@ -61,8 +61,9 @@ final class BugReport {
     }
 
     private void addResult() {
-        String check = "\"" + run.judgement().violated().getFirst().check() + "\"";
-        OffendingRows rows = FindingCard.evidence(run).rows();
+        ChosenViolation violation = run.violation().orElseThrow();
+        String check = "\"" + violation.finding.check() + "\"";
+        OffendingRows rows = violation.evidence().rows();
         paragraphs.add(
                 "**Expected:** "
                         + text(
@@ -88,6 +89,14 @@ final class BugReport {
                             Markdown.table(
                                     columns.heads(),
                                     columns.rows().stream().map(BugReport::masked).toList()));
+                });
+        run.chosenLogs()
+                .ifPresent(logs -> {
+                    paragraphs.add(text(logs.caption()));
+                    paragraphs.add(
+                            Markdown.table(
+                                    logs.columns(),
+                                    logs.texts().stream().map(BugReport::masked).toList()));
                 });
         List<String> reads =
                 run.calls().stream()

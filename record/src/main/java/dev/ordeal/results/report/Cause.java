@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What it took to bring a violation about. Only the claim is a conclusion, and it rests on experiments. Every other sentence states
+/// What led up to the chosen violation. Only the claim is a conclusion, and it rests on experiments. Every other sentence states
 /// something that the record shows.
 ///
 /// @param claim empty unless a cause was tested
@@ -32,15 +32,17 @@ record Cause(
         String lead,
         List<String> faults,
         List<String> logs) {
+    static final String HEADING = "What led up to it";
+
     private static final int MAX_FAULTS = 3;
     private static final int MAX_OBSERVATIONS = 3;
     private static final int MAX_LOG_LINES = 3;
     private static final int MAX_LOG_LINE = 160;
 
-    static Cause of(RunFacts facts, ReportedRun run, FirstViolation violation) {
+    static Cause of(RunFacts facts, ReportedRun run, ChosenViolation violation) {
         Damage damage = run.damage();
         List<Timeline.Strike> strikes = strikesBefore(run, violation);
-        boolean isMinimal = run.triage().minimal();
+        boolean isMinimal = violation.needsEachFault(run.triage());
         boolean isNarrowed = damage.isComplete() && !isMinimal;
         List<Timeline.Strike> candidates =
                 isNarrowed
@@ -60,7 +62,7 @@ record Cause(
                                                         strike.inWords(),
                                                         run.isApplication()
                                                                 ? FaultWords.outage(strike)
-                                                                : "",
+                                                                : FaultWords.doubt(strike),
                                                         power.losses(strike))))
                         .toList();
         return new Cause(
@@ -75,13 +77,13 @@ record Cause(
                         ? "Its episode had 1 fault:"
                         : candidates.size() < strikes.size()
                                 ? leadOfDamage(candidates.size(), strikes.size())
-                                : lead(facts, isMinimal, strikes.size()),
+                                : lead(facts, run, violation, strikes.size()),
                 faults,
                 logs(run));
     }
 
     /// A lack of progress began with its first failure. Later faults are left out, unless they may be needed.
-    private static List<Timeline.Strike> strikesBefore(ReportedRun run, FirstViolation violation) {
+    private static List<Timeline.Strike> strikesBefore(ReportedRun run, ChosenViolation violation) {
         if (run.serialEpisode().isPresent()) {
             return run.serialEpisode().stream().map(SerialEpisode::strike).toList();
         }
@@ -106,7 +108,7 @@ record Cause(
                                 : "");
     }
 
-    private static List<String> observations(ReportedRun run, FirstViolation violation) {
+    private static List<String> observations(ReportedRun run, ChosenViolation violation) {
         LastCalls last = new LastCalls(run, run.damage());
         Optional<Silence> silence = last.silence();
         // Who was last would only distract from a tested cause, or from a worker that has stopped.
@@ -157,10 +159,12 @@ record Cause(
 
     /// The final reads of an application come long after the damage, so its faults are chosen by the calls.
     private static Comparator<Timeline.Strike> nearestFirst(
-            ReportedRun run, FirstViolation violation) {
+            ReportedRun run, ChosenViolation violation) {
         Damage damage = run.damage();
         if (!run.isApplication() || damage.isEmpty()) {
-            return Comparator.comparing(strike -> !meets(strike, run, violation));
+            return Comparator.comparing(
+                            (Timeline.Strike strike) -> Boolean.FALSE.equals(strike.effective()))
+                    .thenComparing(strike -> !meets(strike, run, violation));
         }
         Set<String> services =
                 damage.touches().stream()
@@ -171,33 +175,45 @@ record Cause(
                                 && strike.nodes().stream().noneMatch(services::contains))
                 .thenComparing(strike ->
                         damage.operations().stream()
-                                .noneMatch(operation ->
-                                        strike.fromNanos() <= run.endOf(operation)
-                                                && strike.toNanos() >= operation.invokedNanos()))
+                                .noneMatch(operation -> run.overlap(strike, operation)))
                 .thenComparingLong(damage::distanceTo);
     }
 
     private static boolean meets(
-            Timeline.Strike strike, ReportedRun run, FirstViolation violation) {
-        return violation.operations.stream()
-                .anyMatch(operation ->
-                        strike.fromNanos() <= run.history().lastNanos(operation.index())
-                                && strike.toNanos() >= operation.invokedNanos());
+            Timeline.Strike strike, ReportedRun run, ChosenViolation violation) {
+        return strike.toNanos() >= violation.atNanos
+                || violation.operations.stream()
+                        .anyMatch(operation -> run.overlap(strike, operation));
     }
 
-    /// Only the shrinker can tell that a fault is needed.
-    private static String lead(RunFacts facts, boolean isMinimal, int strikes) {
-        if (strikes == 0) {
-            return facts.cluster().equals("sim")
-                    ? "No fault is needed beyond the conditions of the simulated network."
-                    : "No fault is needed.";
+    /// Only the shrinker can tell that a fault is needed, or that none is.
+    ///
+    /// @param earlier the number of faults that began before the violation
+    private static String lead(
+            RunFacts facts, ReportedRun run, ChosenViolation violation, int earlier) {
+        int injected = run.timeline.struck().size();
+        boolean isTested = violation.needsEachFault(run.triage()) && earlier == injected;
+        if (earlier == 0) {
+            String network =
+                    facts.cluster().equals("sim")
+                            ? " The simulated network delays messages even without one."
+                            : "";
+            if (injected > 0) {
+                return "No fault had begun when this happened, at %s.%s"
+                        .formatted(at(violation.atNanos), network);
+            }
+            return (isTested ? "No fault is needed." : "No fault was injected.") + network;
         }
-        String faults = plural(strikes, "fault");
-        String lead =
-                isMinimal
-                        ? "The shrunk plan needs " + faults
-                        : faults + " came before the violation";
-        return lead + (strikes > MAX_FAULTS ? "; these are nearest to the evidence:" : ":");
+        String faults = plural(earlier, "fault");
+        String end = earlier > MAX_FAULTS ? "; these are nearest to the evidence:" : ":";
+        if (isTested) {
+            return "The shrunk plan needs " + faults + end;
+        }
+        return violation.hasMoment
+                ? faults + " came before the violation" + end
+                : "The check names no time, and the run had "
+                        + faults
+                        + (earlier > MAX_FAULTS ? ", such as:" : ":");
     }
 
     private static String leadOfDamage(int inForce, int all) {

@@ -33,12 +33,12 @@ final class DamageTracer {
                     "(?i)^[HZ]?(INCR|DECR)|^[LR]PUSH|^INSERT|\\$(inc|push|setOnInsert)|\\b(\\w++)[\"`]? ?= ?[^=,]{0,80}\\b\\3\\b[\"`]?(, 0\\))? ?[-+|]");
 
     private final ReportedRun run;
-    private final FirstViolation violation;
+    private final ChosenViolation violation;
     private final List<ServiceCall> calls;
     private final Map<Integer, List<ServiceCall>> byOperation;
     private final long finalNanos;
 
-    DamageTracer(ReportedRun run, FirstViolation violation) {
+    DamageTracer(ReportedRun run, ChosenViolation violation) {
         this.run = run;
         this.violation = violation;
         calls = run.calls();

@@ -11,12 +11,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Formats times, values and operations, in the same way in every report.
 public final class Descriptions {
     /// Longer values are shortened, because the history has them.
     private static final int MAX_VALUE = 80;
+
+    private static final Pattern PADDING = Pattern.compile("(.)\\1{9,}+");
 
     private Descriptions() {}
 
@@ -64,7 +67,9 @@ public final class Descriptions {
                                     .collect(joining(", ", "{", "}"));
                     default -> Printable.line(value.toString());
                 };
-        return cut(text, MAX_VALUE);
+        return cut(
+                text.length() > MAX_VALUE ? PADDING.matcher(text).replaceAll("$1$1$1…") : text,
+                MAX_VALUE);
     }
 
     private static String list(List<?> list) {

@@ -22,11 +22,10 @@ record FailureStreak(List<Operation> failures, List<Operation> interrupted) {
                     + " PostgreSQL, idle_transaction_timeout in MariaDB, or wait_timeout in MySQL.";
 
     /// Empty unless the violation is a lack of progress.
-    static Optional<FailureStreak> of(ReportedRun run, FirstViolation violation) {
+    static Optional<FailureStreak> of(ReportedRun run, ChosenViolation violation) {
         if (!run.isApplication()
                 || violation.operations.isEmpty()
-                || CheckRole.ofBuiltIn(violation.findings.getFirst().check())
-                        != CheckRole.PROGRESS) {
+                || CheckRole.ofBuiltIn(violation.finding.check()) != CheckRole.PROGRESS) {
             return Optional.empty();
         }
         Operation named = violation.operations.getFirst();

@@ -29,6 +29,11 @@ record FaultWords(Timeline.Strike strike, boolean isPast) {
                 : "";
     }
 
+    /// A sentence with a leading space; empty unless the fault was probed in vain.
+    static String doubt(Timeline.Strike strike) {
+        return Boolean.FALSE.equals(strike.effective()) ? " A probe found no effect." : "";
+    }
+
     private boolean isOutage() {
         return strike.takesDown() && strike.lastedNanos() >= OUTAGE_NANOS;
     }

@@ -40,7 +40,7 @@ record FindingCard(
     }
 
     static Evidence evidence(ReportedRun run) {
-        return Findings.evidence(run.judgement().violated().getFirst()).getFirst();
+        return run.violation().orElseThrow().evidence();
     }
 
     /// The verdict's sentence, in which a count stands for the rows that it quotes.

@@ -4,6 +4,7 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.KeyResult;
+import dev.ordeal.checker.Titles;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import java.time.Duration;
@@ -79,6 +80,22 @@ final class Findings {
             case Verdict.Violated violated -> violated.evidence();
             case Verdict.Undecided undecided -> undecided.progress();
         };
+    }
+
+    /// The violated findings, beginning with that of the verdict, and then the undecided ones that show how far they got.
+    static List<Finding> withEvidence(Judgement judgement) {
+        Stream<Finding> undecided =
+                judgement.findings().stream()
+                        .filter(finding ->
+                                finding.verdict() instanceof Verdict.Undecided
+                                        && !evidence(finding).isEmpty()
+                                        && !isMoot(finding, judgement));
+        return Stream.concat(judgement.violated().stream(), undecided).toList();
+    }
+
+    /// What went wrong, in a few words; empty if the evidence has neither a kind nor a rule.
+    static String title(Finding finding, Evidence piece) {
+        return Titles.of(finding.check(), piece.symptom());
     }
 
     static String sign(Verdict verdict) {

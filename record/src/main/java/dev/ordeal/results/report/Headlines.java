@@ -72,7 +72,7 @@ record Headlines(ReportedRun run) {
                             first.steps()));
         }
         return new Verdict.Violated(
-                CheckRole.ofBuiltIn(check) == CheckRole.TESTS
+                Set.of(CheckRole.TESTS, CheckRole.INTERNAL).contains(CheckRole.ofBuiltIn(check))
                         ? sentence
                         : withError(sentence, operations),
                 pieces);

@@ -5,6 +5,7 @@ import static dev.ordeal.results.report.Descriptions.at;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.RecordedExchange;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// For work that is missing and for crashes: who touched the work last, and what a service did last.
@@ -37,7 +38,8 @@ record LastCalls(ReportedRun run, Damage damage) {
     /// The last calls of the service that crashed or went silent.
     Optional<RequestLane> ofStoppedService() {
         return run.timeline.failures().stream()
-                .filter(failure -> violation().evidence().sentence().contains(failure.sentence()))
+                .filter(failure ->
+                        Objects.equals(violation().evidence().atNanos(), failure.atNanos()))
                 .findFirst()
                 .flatMap(failure -> lane(failure.node(), failure.atNanos(), "it failed"))
                 .or(() ->
@@ -77,7 +79,7 @@ record LastCalls(ReportedRun run, Damage damage) {
                                 calls.reversed()));
     }
 
-    private FirstViolation violation() {
+    private ChosenViolation violation() {
         return run.violation().orElseThrow();
     }
 

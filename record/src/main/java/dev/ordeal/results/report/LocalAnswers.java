@@ -53,7 +53,7 @@ record LocalAnswers(ReportedRun run) {
                 .max();
     }
 
-    Optional<String> sentence(FirstViolation violation) {
+    Optional<String> sentence(ChosenViolation violation) {
         return violation.lastOperations().stream()
                 .filter(this::isLocal)
                 .max(

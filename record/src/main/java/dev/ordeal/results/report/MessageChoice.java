@@ -42,7 +42,7 @@ final class MessageChoice {
     }
 
     /// The messages, in the order in which they were sent. Call it once.
-    List<RecordedMessage> around(FirstViolation violation) {
+    List<RecordedMessage> around(ChosenViolation violation) {
         List<Operation> operations = violation.withWriters();
         if (operations.isEmpty()) {
             lastBefore(violation.atNanos);

@@ -52,7 +52,7 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
     ///
     /// @param most about so many messages are shown
     static Optional<MessageDiagram> of(
-            RunFacts facts, ReportedRun run, FirstViolation violation, int most) {
+            RunFacts facts, ReportedRun run, ChosenViolation violation, int most) {
         RecordedMessages recorded = run.messages();
         Set<String> nodes = nodes(recorded);
         List<RecordedMessage> shown =
@@ -139,7 +139,8 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
     }
 
     /// The operations of the evidence, and the faults and failures between two times.
-    private static List<Mark> marks(ReportedRun run, FirstViolation violation, long from, long to) {
+    private static List<Mark> marks(
+            ReportedRun run, ChosenViolation violation, long from, long to) {
         List<Mark> marks = new ArrayList<>();
         for (Timeline.Strike strike : run.timeline.strikes()) {
             if (strike.skipped() == null) {

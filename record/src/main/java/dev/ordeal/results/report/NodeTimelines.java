@@ -124,16 +124,4 @@ record NodeTimelines(String node, List<Span> spans, List<Event> events) {
             case NodeEvent.Stopped ignored -> "stopped in order";
         };
     }
-
-    /// The term that an event tells, or -1.
-    static long term(NodeEvent event) {
-        return switch (event) {
-            case NodeEvent.Started it -> it.term();
-            case NodeEvent.Role it -> it.term();
-            case NodeEvent.Vote it -> it.term();
-            case NodeEvent.Term it -> it.term();
-            case NodeEvent.Configuration ignored -> -1;
-            case NodeEvent.Stopped ignored -> -1;
-        };
-    }
 }

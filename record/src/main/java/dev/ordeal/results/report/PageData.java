@@ -143,6 +143,8 @@ final class PageData {
         List<UnknownOutcome> unknown = first(piece.unknownOutcomes(), MAX_FACTS);
         Map<String, Object> shown = new LinkedHashMap<>();
         shown.put("kind", piece.kind());
+        shown.put("rule", piece.rule());
+        shown.put("title", Findings.title(finding, piece));
         // The first screen has the rows of the first piece.
         boolean hasTable =
                 run.cause().isPresent()

@@ -46,7 +46,7 @@ record PowerFailures(ReportedRun run) {
     }
 
     /// Finds an acknowledged change during which a node wrote to a file that it did not sync before its power failed.
-    Optional<String> unsyncedWrite(FirstViolation violation) {
+    Optional<String> unsyncedWrite(ChosenViolation violation) {
         return violation.withWriters().stream()
                 .filter(operation ->
                         operation.outcome() == Outcome.OK

@@ -41,11 +41,11 @@ final class Proof {
     }
 
     /// Empty unless the experiments are about the violation that the report shows.
-    static Optional<Proof> of(ReportedRun run, FirstViolation violation, TestedCause tested) {
+    static Optional<Proof> of(ReportedRun run, ChosenViolation violation, TestedCause tested) {
         List<Timeline.Strike> strikes = run.timeline.struck();
         boolean fits =
                 strikes.size() == 1
-                        && tested.check().equals(violation.findings.getFirst().check())
+                        && tested.check().equals(violation.finding.check())
                         && tested.operations().stream()
                                 .allMatch(index -> index >= 0 && index < run.history().size());
         return fits ? Optional.of(new Proof(run, tested, strikes.getFirst())) : Optional.empty();

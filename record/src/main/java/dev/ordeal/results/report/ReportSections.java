@@ -3,12 +3,10 @@ package dev.ordeal.results.report;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.KeyResult;
-import dev.ordeal.checker.Verdict;
 import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.StoredJson;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +14,6 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The list of the report page's sections, and the data of ours. Their scripts are the resources `sections/NAME.js`.
@@ -30,13 +27,14 @@ final class ReportSections {
     /// In the order of the page. Charts over time are together, at the place of the first one.
     private static final List<ReportSection> OURS =
             List.of(
-                    new Ours("cause", "What it took", false, ReportSections::cause),
+                    new Ours("cause", Cause.HEADING, false, ReportSections::cause),
                     new Ours(
                             "requests",
                             "The requests, call by call",
                             false,
                             run -> run.requestLanes().map(RequestLanes::page)),
                     new Ours("serial", SerialColumns.HEADING, false, SerialColumns::page),
+                    new Ours("logs", LogComparison.HEADING, false, ReportSections::logs),
                     new Ours("evidence", "The evidence", false, ReportSections::evidence),
                     new Ours("faults", "Faults and leaders", true, ReportSections::faults),
                     load("operations", "Operations of each client"),
@@ -100,14 +98,17 @@ final class ReportSections {
                                 run.requestLanes().map(RequestLanes::isShort).orElse(true)));
     }
 
-    /// The places of the findings with a violation, then of those with the progress of an undecided check.
+    private record Logs(LogComparison table, boolean isChosen) {}
+
+    private static Optional<?> logs(ReportedRun run) {
+        return run.logComparison().map(table -> new Logs(table, run.chosenLogs().isPresent()));
+    }
+
+    /// The places of the findings that have evidence to show.
     private static Optional<?> evidence(ReportedRun run) {
-        List<Finding> findings = run.judgement().findings();
         List<Integer> shown =
-                IntStream.range(0, findings.size())
-                        .filter(i -> rank(findings.get(i)) < 2)
-                        .boxed()
-                        .sorted(Comparator.comparingInt(i -> rank(findings.get(i))))
+                Findings.withEvidence(run.judgement()).stream()
+                        .map(run.judgement().findings()::indexOf)
                         .toList();
         return shown.isEmpty() ? Optional.empty() : Optional.of(shown);
     }
@@ -138,14 +139,6 @@ final class ReportSections {
                                                         + run.triage().whyNotBranched(),
                                                 List.of(),
                                                 List.of())));
-    }
-
-    private static int rank(Finding finding) {
-        return switch (finding.verdict()) {
-            case Verdict.Violated violated -> 0;
-            case Verdict.Undecided undecided -> Findings.evidence(finding).isEmpty() ? 2 : 1;
-            case Verdict.Valid valid -> 2;
-        };
     }
 
     private static Optional<?> checks(ReportedRun run) {

@@ -4,8 +4,7 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.commit.Applied;
-import dev.ordeal.checker.commit.NodeEvent;
+import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
@@ -30,9 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeSet;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,12 +68,13 @@ public final class ReportedRun {
     private final RecordedLogs.Excerpt logLines;
     private final RecordedDisks disks;
     private final @Nullable Cause cause;
+    private final @Nullable LogComparison logComparison;
 
     /// Null without a run's directory.
     private final @Nullable RecordedLogs logs;
 
     /// Null if the run is not violated, or nothing is known about it.
-    private final @Nullable FirstViolation violation;
+    private final @Nullable ChosenViolation violation;
 
     private final String text;
     private final List<String> story;
@@ -110,28 +108,16 @@ public final class ReportedRun {
                 judgement.violated().isEmpty()
                         ? RecordedMessages.NONE
                         : RecordedMessages.read(directory, facts);
+        // A try may show several bugs, and each gets a record of its own.
+        String triaged = TriageNotes.read(directory).check();
         return new ReportedRun(
                 facts,
                 history,
                 nodes,
-                startingWith(TriageNotes.read(directory).check(), judgement),
+                triaged == null ? judgement : judgement.startingWith(triaged),
                 messages,
                 traces,
                 new RecordedLogs(directory, facts.originNanos()));
-    }
-
-    /// A try may show several bugs, and each gets a record of its own.
-    private static Judgement startingWith(@Nullable String check, Judgement judgement) {
-        List<Finding> violated = judgement.violated();
-        List<Finding> findings = new ArrayList<>(judgement.findings());
-        violated.stream()
-                .skip(1)
-                .filter(finding -> finding.check().equals(check))
-                .forEach(finding -> {
-                    findings.remove(finding);
-                    findings.add(findings.indexOf(violated.getFirst()), finding);
-                });
-        return new Judgement(findings);
     }
 
     private ReportedRun(
@@ -161,7 +147,7 @@ public final class ReportedRun {
         this.serialEpisode = hasStory ? SerialEpisode.of(this, judgement).orElse(null) : null;
         this.damage =
                 hasStory
-                        ? new DamageTracer(this, new FirstViolation(this, judgement)).trace()
+                        ? new DamageTracer(this, new ChosenViolation(this, judgement)).trace()
                         : Damage.NONE;
         this.moments = moments(judgement);
         // The logs of simulated nodes are their messages.
@@ -177,7 +163,7 @@ public final class ReportedRun {
                         ? RecordedDisks.read(logs.directory())
                         : RecordedDisks.NONE;
         this.judgement = logs == null ? judgement : new Headlines(this).improved(judgement);
-        FirstViolation first = hasStory ? new FirstViolation(this, this.judgement) : null;
+        ChosenViolation first = hasStory ? new ChosenViolation(this, this.judgement) : null;
         this.violation = first;
         this.proof =
                 first == null || logs == null
@@ -188,6 +174,7 @@ public final class ReportedRun {
         this.diskCalls = new DiskCalls(this).during(suspects());
         this.requestLanes = first == null ? null : RequestLanes.of(this, damage).orElse(null);
         this.cause = facts == null || violation == null ? null : Cause.of(facts, this, violation);
+        this.logComparison = first == null ? null : LogComparison.of(this, first).orElse(null);
         this.text = Secrets.KNOWN.masked(TextReport.of(this));
         this.story =
                 telling().map(Story::whole).orElse(List.of()).stream()
@@ -226,12 +213,23 @@ public final class ReportedRun {
         return times;
     }
 
-    Optional<FirstViolation> violation() {
+    Optional<ChosenViolation> violation() {
         return Optional.ofNullable(violation);
     }
 
     Optional<Cause> cause() {
         return Optional.ofNullable(cause);
+    }
+
+    Optional<LogComparison> logComparison() {
+        return Optional.ofNullable(logComparison);
+    }
+
+    /// The same, but only if it shows the chosen violation, and so belongs on the first screen.
+    Optional<LogComparison> chosenLogs() {
+        return violation()
+                .filter(chosen -> chosen.finding.isAboutCommits())
+                .flatMap(chosen -> logComparison());
     }
 
     RecordedLogs.Excerpt logLines() {
@@ -254,6 +252,12 @@ public final class ReportedRun {
     /// Whether two operations ran at the same time. Each overlaps with itself.
     boolean overlap(Operation one, Operation other) {
         return one.invokedNanos() <= endOf(other) && other.invokedNanos() <= endOf(one);
+    }
+
+    /// Whether a fault was in force while an operation ran.
+    boolean overlap(Timeline.Strike strike, Operation operation) {
+        return strike.fromNanos() <= endOf(operation)
+                && strike.toNanos() >= operation.invokedNanos();
     }
 
     /// A violation in a few lines; for other runs the same as [#text].
@@ -382,53 +386,22 @@ public final class ReportedRun {
         return story;
     }
 
-    /// The time of the latest event in the evidence, from which on the violation was visible.
+    /// The time from which on a violation was visible; the end of the run if its evidence has no time. If the nodes contradict each
+    /// other, later responses to clients add nothing.
     long visible(Evidence piece) {
-        LongStream operations = piece.operations().stream().mapToLong(history::lastNanos);
-        LongStream records =
-                piece.nodeFacts().stream().map(this::recorded).flatMapToLong(OptionalLong::stream);
-        return LongStream.concat(operations, records).max().orElseGet(this::seenInside);
-    }
-
-    /// The time at which an observer saw a broken rule, or a node failed; otherwise the end.
-    private long seenInside() {
-        return history.nemesis().stream()
-                .filter(ReportedRun::showsIt)
-                .mapToLong(NemesisEvent::timeNanos)
-                .min()
+        Stream<Long> records = piece.nodeFacts().stream().flatMap(fact -> recorded(fact).stream());
+        Stream<Long> responses =
+                Divergence.RULES.contains(piece.rule())
+                        ? Stream.empty()
+                        : piece.operations().stream().map(history::lastNanos);
+        return Optional.ofNullable(piece.atNanos())
+                .or(() -> Stream.concat(records, responses).max(Long::compare))
                 .orElse(history.endNanos());
     }
 
-    private static boolean showsIt(NemesisEvent event) {
-        return event instanceof NemesisEvent.RuleBroken
-                || (event instanceof NemesisEvent.NodeFailed it && it.excuse().isEmpty());
-    }
-
-    /// The time at which a node recorded a fact: its last record with that incarnation, term and index. For a configuration it is
-    /// the first one.
-    OptionalLong recorded(NodeFact fact) {
-        return nodes.stream()
-                .filter(node -> node.node().equals(fact.node()))
-                .flatMapToLong(node -> times(fact, node))
-                .map(nanos -> nanos - originNanos)
-                .max();
-    }
-
-    private static LongStream times(NodeFact fact, NodeStreams node) {
-        for (NodeEvent event : node.events()) {
-            if (event instanceof NodeEvent.Configuration it && fact.isConfiguration(it)) {
-                return LongStream.of(event.nanos());
-            }
-        }
-        int life = fact.incarnation();
-        return fact.index() > 0
-                ? node.applied().stream()
-                        .filter(it -> it.incarnation() == life && it.index() == fact.index())
-                        .mapToLong(Applied::nanos)
-                : node.events().stream()
-                        .filter(it ->
-                                it.incarnation() == life && NodeTimelines.term(it) == fact.term())
-                        .mapToLong(NodeEvent::nanos);
+    /// When a node recorded a fact, on the clock of the history.
+    Optional<Long> recorded(NodeFact fact) {
+        return facts().map(known -> fact.nanos()).map(nanos -> nanos - originNanos);
     }
 
     /// Remarks on the record, and on the first violation if that was seen during the load.

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Summarizes the [first violation][FirstViolation] of a run in about a dozen lines, in the order of time: the strikes and their
+/// Summarizes the [chosen violation][ChosenViolation] of a run in about a dozen lines, in the order of time: the strikes and their
 /// nodes, the leaders, the operations and node records of the evidence, the writers of what it reads, what each node believed when
 /// the violation became visible, and the verdict. The other violations follow in their order.
 ///
@@ -35,7 +35,7 @@ public final class Story {
 
     private final RunFacts facts;
     private final ReportedRun run;
-    private final FirstViolation violation;
+    private final ChosenViolation violation;
     private final List<Event> events = new ArrayList<>();
     private int leftOut;
 
@@ -52,7 +52,7 @@ public final class Story {
 
     private record Event(long atNanos, Weight weight, String text) {}
 
-    Story(RunFacts facts, ReportedRun run, FirstViolation violation) {
+    Story(RunFacts facts, ReportedRun run, ChosenViolation violation) {
         this.facts = facts;
         this.run = run;
         this.violation = violation;
@@ -99,7 +99,10 @@ public final class Story {
                     proof.claim().ifPresent(lines::add);
                     lines.add(proof.basis());
                 });
-        violation.findings.forEach(it -> lines.add("VIOLATED: " + it.verdict().sentence()));
+        lines.add("VIOLATED: " + violation.finding.verdict().sentence());
+        run.judgement().violated().stream()
+                .skip(1)
+                .forEach(other -> lines.add("Also violated: " + other.verdict().sentence()));
         return lines.stream().map(Printable::line).toList();
     }
 

@@ -91,9 +91,11 @@ public final class TextReport {
         run.cause()
                 .ifPresent(cause ->
                         report.part(
-                                cause.claim().isEmpty() ? "What it took" : "Tested cause",
+                                cause.claim().isEmpty() ? Cause.HEADING : "Tested cause",
                                 cause.lines().stream().map("  "::concat).toList()));
         report.evidence(judgement);
+        run.logComparison()
+                .ifPresent(logs -> report.part(LogComparison.HEADING, logs.lines(MAX_FACTS)));
         run.telling().ifPresent(story -> report.part("What happened", story.course()));
         run.diagram(MAX_MESSAGES).ifPresent(report::messages);
         report.checks(judgement);
@@ -174,12 +176,9 @@ public final class TextReport {
     }
 
     private void evidence(Judgement judgement) {
-        List<Finding> shown = new ArrayList<>(judgement.violated());
-        undecided(judgement).stream()
-                .filter(it -> !Findings.evidence(it).isEmpty())
-                .forEach(shown::add);
+
         int number = 0;
-        for (Finding finding : shown) {
+        for (Finding finding : Findings.withEvidence(judgement)) {
             List<List<Evidence>> groups = similar(Findings.evidence(finding));
             for (List<Evidence> group : PageData.first(groups, MAX_EVIDENCE)) {
                 boolean violated = finding.verdict() instanceof Verdict.Violated;
@@ -191,7 +190,7 @@ public final class TextReport {
                                 ? Summary.withoutRows(Findings.headline(judgement), judgement)
                                 : "";
                 evidence("  ", finding, group.getFirst(), said);
-                others(group);
+                others(finding, group);
             }
             more("  ", groups.size() - MAX_EVIDENCE, "kind", " of evidence in verdict.json");
         }
@@ -201,21 +200,21 @@ public final class TextReport {
     private static List<List<Evidence>> similar(List<Evidence> pieces) {
         Map<Object, List<Evidence>> kinds = new LinkedHashMap<>();
         for (Evidence piece : pieces) {
-            Object kind = piece.kind().isEmpty() ? new Object() : piece.kind();
+            Object kind = piece.symptom().isEmpty() ? new Object() : piece.symptom();
             kinds.computeIfAbsent(kind, k -> new ArrayList<>()).add(piece);
         }
         return List.copyOf(kinds.values());
     }
 
     /// `The same kind, stale read, on 4 more keys: k3-1, k3-2, k3-4, k1-4`, or a count without keys.
-    private void others(List<Evidence> similar) {
+    private void others(Finding finding, List<Evidence> similar) {
         int more = similar.size() - 1;
         if (more == 0) {
             return;
         }
-        String kind = "  The same kind, " + similar.getFirst().kind() + ", ";
+        String kind = "  The same kind, " + Findings.title(finding, similar.getFirst()) + ", ";
         List<@Nullable Object> keys = similar.stream().map(this::key).toList();
-        if (keys.contains(null)) {
+        if (keys.contains(null) || keys.stream().distinct().count() < keys.size()) {
             line(kind + plural(more, "time") + " more in verdict.json");
             return;
         }

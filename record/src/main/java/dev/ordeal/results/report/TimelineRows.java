@@ -332,7 +332,7 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
         List<Operation> operations =
                 run.violation()
                         .filter(violation -> losesPower)
-                        .map(FirstViolation::lastOperations)
+                        .map(ChosenViolation::lastOperations)
                         .orElse(List.of());
         return run.disks().calls().stream()
                 .map(call ->

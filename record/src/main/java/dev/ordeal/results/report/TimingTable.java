@@ -143,7 +143,7 @@ public final class TimingTable {
         return !(event instanceof NodeEvent.Term term)
                 || events.stream()
                         .filter(other -> !(other instanceof NodeEvent.Term))
-                        .noneMatch(other -> NodeTimelines.term(other) == term.term());
+                        .noneMatch(other -> other.currentTerm() == term.term());
     }
 
     private static String words(NodeEvent event) {

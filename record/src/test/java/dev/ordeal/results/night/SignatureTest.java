@@ -21,4 +21,20 @@ final class SignatureTest {
     void aTitleCanLeaveOutWhatWasNotTested() {
         assertThat(signature.titleWithoutFaults()).isEqualTo("store: register: stale read");
     }
+
+    @Test
+    void aTitleSaysWhatWentWrongAndLostDataComesFirst() {
+        Signature lost =
+                Signature.of(
+                        "",
+                        "commit",
+                        "every acknowledged write is committed",
+                        "not shrunk",
+                        List.of());
+        Signature vote =
+                Signature.of("", "election", "a vote outlives a restart", "not shrunk", List.of());
+
+        assertThat(lost.titleWithoutFaults()).isEqualTo("commit: an acknowledged write was lost");
+        assertThat(signature.severity()).isStrictlyBetween(lost.severity(), vote.severity());
+    }
 }

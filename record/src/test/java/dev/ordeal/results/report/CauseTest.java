@@ -198,7 +198,7 @@ final class CauseTest {
                 .contains(
                         "n1 answered #1 (read k → absent) on its own",
                         "`leads in term 2`",
-                        "No fault is needed.");
+                        "No fault was injected.");
 
         message(42, "n2", 9, "n1", 1, "beat");
         assertThat(brief("lost write", 0, 1))

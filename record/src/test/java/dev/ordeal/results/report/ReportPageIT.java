@@ -61,7 +61,7 @@ final class ReportPageIT {
                     .contains(">" + Descriptions.what(history.operation(operation)) + "</text>");
             assertThat(evidence).contains(">process " + history.process(operation) + "</text>");
         }
-        assertThat(evidence).contains("≠ differs").contains("faults in force");
+        assertThat(evidence).contains("What the nodes recorded").contains("faults in force");
         assertThat(section(dom, "timeline"))
                 .contains("✕ evidence 1")
                 .contains("leader, term 2")

@@ -112,7 +112,7 @@ final class StoryTest {
 
     /// The observer sees the cause, and clients its consequence.
     @Test
-    void theViolationThatWasVisibleFirstIsToldFirst() {
+    void tellsTheViolationOfTheVerdictAlthoughAnotherCameEarlier() {
         Finding late = TinyRun.judgement().violated().getFirst();
         Finding early =
                 new Finding(
@@ -129,7 +129,8 @@ final class StoryTest {
                                                                 3,
                                                                 2,
                                                                 2,
-                                                                "applied it again"))))),
+                                                                "applied it again",
+                                                                903 * MILLI))))),
                         Map.of());
         assertThat(
                         Story.of(
@@ -137,10 +138,10 @@ final class StoryTest {
                                 TinyRun.history(folder),
                                 nodes(),
                                 new Judgement(List.of(late, early))))
-                .contains("    0.903 s  what each node believed:")
+                .contains("    0.951 s  what each node believed:")
                 .endsWith(
-                        "VIOLATED: a command took effect twice",
-                        "VIOLATED: key x is not linearizable");
+                        "VIOLATED: key x is not linearizable",
+                        "Also violated: a command took effect twice");
     }
 
     @Test
@@ -158,8 +159,8 @@ final class StoryTest {
                         "",
                         List.of(),
                         List.of(
-                                new NodeFact("n1", 1, 2, 1, "used the members n1 n2"),
-                                new NodeFact("n1", 1, 2, 2, "applied noop")));
+                                new NodeFact("n1", 1, 2, 1, "used the members n1 n2", 600 * MILLI),
+                                new NodeFact("n1", 1, 2, 2, "applied noop", 903 * MILLI)));
         Judgement violated =
                 new Judgement(
                         List.of(
@@ -265,7 +266,7 @@ final class StoryTest {
         String page =
                 HtmlReport.of(
                         facts("local-read"), TinyRun.history(folder), nodes(), TinyRun.judgement());
-        assertThat(page).contains("<h2>What it took</h2>");
+        assertThat(page).contains("<h2>What led up to it</h2>");
         assertThat(page).contains("\n    0.500 s  strike 1, partition leader: n1 | n2 n3\n");
     }
 
@@ -276,6 +277,6 @@ final class StoryTest {
                         List.of(new Finding("election", new Verdict.Valid("one each"), Map.of())));
         assertThat(Story.of(facts(null), TinyRun.history(folder), nodes(), valid)).isEmpty();
         assertThat(HtmlReport.of(facts(null), TinyRun.history(folder), nodes(), valid))
-                .doesNotContain("What it took");
+                .doesNotContain("What led up to it");
     }
 }

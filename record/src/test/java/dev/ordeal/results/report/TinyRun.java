@@ -94,13 +94,20 @@ final class TinyRun {
                                                         "process 0 read x=v1 from n1 at 0.950 s, 46.0 ms after process 1's write of x=v2 was acknowledged",
                                                         List.of(1, 0, 2),
                                                         List.of(
-                                                                new NodeFact("n1", 1, 2, 1, "noop"),
+                                                                new NodeFact(
+                                                                        "n1",
+                                                                        1,
+                                                                        2,
+                                                                        1,
+                                                                        "noop",
+                                                                        3_000_000L),
                                                                 new NodeFact(
                                                                         "n2",
                                                                         3,
                                                                         2,
                                                                         2,
-                                                                        "write x = v2")),
+                                                                        "write x = v2",
+                                                                        903_000_000L)),
                                                         List.of(
                                                                 new UnknownOutcome(
                                                                         3,

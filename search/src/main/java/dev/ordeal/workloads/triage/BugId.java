@@ -9,6 +9,7 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -35,9 +36,23 @@ public record BugId(
         this(system, check, symptom, needs, List.of());
     }
 
-    /// The bug that the verdict of a run names.
+    /// The bug of the first violated check. The judge may begin its verdict with a more severe consequence of a mistake inside the nodes,
+    /// which must not change the id of a stored run.
     public static Optional<BugId> first(Scenario plan, Judgement judgement) {
-        return judgement.violated().stream().flatMap(finding -> in(plan, finding)).findFirst();
+        List<Finding> violated = new ArrayList<>(judgement.violated());
+        if (violated.stream().map(Finding::check).anyMatch(CheckRole.INTERNAL_CHECKS::contains)) {
+            Comparator<String> causesFirst =
+                    Comparator.comparingInt(check ->
+                            switch (plan.roleOf(check)) {
+                                case NODES -> judgement.hasEndedNode() ? 0 : 3;
+                                case INTERNAL, HISTORY, TESTS, USER, ASSUMPTIONS -> 1;
+                                case PROGRESS -> 2;
+                            });
+            violated.sort(
+                    Comparator.comparing(
+                            Finding::check, causesFirst.thenComparingInt(plan.checks()::indexOf)));
+        }
+        return violated.stream().flatMap(finding -> in(plan, finding)).findFirst();
     }
 
     /// The bugs of a run that may be independent, so that a known one hides no other: each crash, each failed test, each finding of a user's

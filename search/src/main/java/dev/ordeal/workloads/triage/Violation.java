@@ -97,7 +97,13 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
 
     /// The sentence about this bug, which need not be the first one of its run.
     public String sentence() {
-        return evidence().map(Evidence::sentence).orElseGet(() -> finding().verdict().sentence());
+        return evidence()
+                .or(() ->
+                        Symptoms.evidence(finding()).stream()
+                                .filter(piece -> piece.rule().equals(bug.symptom()))
+                                .findFirst())
+                .map(Evidence::sentence)
+                .orElseGet(() -> finding().verdict().sentence());
     }
 
     Finding finding() {

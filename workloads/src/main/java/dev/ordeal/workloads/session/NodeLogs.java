@@ -9,20 +9,19 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.results.record.RecordedLogs;
+import dev.ordeal.results.record.RecordedMessages;
 import dev.ordeal.results.record.RelevantLogLines;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
-import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// Adds to evidence the [lines of the nodes' logs that are about it][RelevantLogLines]. Simulated nodes log their messages, and show which
 /// came last. It changes no verdict.
@@ -30,8 +29,12 @@ import java.util.TreeSet;
 /// @param originNanos the beginning of the run, on the clock of the logs' times
 record NodeLogs(RunDirectory directory, long originNanos, History history) {
     private static final int LINES = 3;
-    private static final int MAX_LENGTH = 200;
-    private static final int MAX_BYTES = 16 << 10;
+
+    /// Of each simulated node, so many lines around the violation are read.
+    private static final int LINES_READ = 100;
+
+    /// An older message does not belong to the violation.
+    private static final long RECENT_NANOS = 500_000_000L;
 
     /// Further pieces of evidence of a check are left as they are.
     private static final int MAX_EVIDENCE = 5;
@@ -65,7 +68,8 @@ record NodeLogs(RunDirectory directory, long originNanos, History history) {
         }
         List<NodeFact> facts = new ArrayList<>();
         history.nemesis(NodeFailed.class)
-                .filter(failed -> failed.hasEnded() && piece.sentence().contains(failed.sentence()))
+                .filter(failed ->
+                        failed.hasEnded() && Objects.equals(piece.atNanos(), failed.timeNanos()))
                 .findFirst()
                 .flatMap(this::lossOfPowerBefore)
                 .ifPresent(facts::add);
@@ -96,8 +100,9 @@ record NodeLogs(RunDirectory directory, long originNanos, History history) {
     private List<NodeFact> linesAbout(Evidence piece) {
         for (NemesisEvent event : history.nemesis()) {
             if (event instanceof NemesisEvent.RuleBroken broken
-                    && piece.sentence().contains(broken.sentence())) {
-                return lastLines(broken.nodes(), 2 * LINES, broken.timeNanos());
+                    && piece.rule().equals(broken.rule())
+                    && Objects.equals(piece.atNanos(), broken.timeNanos())) {
+                return lastLines(broken.nodes(), 2 * LINES, broken.timeNanos(), text -> true);
             }
         }
         RunFacts facts = directory.facts();
@@ -113,54 +118,40 @@ record NodeLogs(RunDirectory directory, long originNanos, History history) {
                     .toList();
         }
         OptionalLong visible = piece.operations().stream().mapToLong(history::lastNanos).max();
+        List<String> nodes =
+                piece.operations().stream()
+                        .sorted(Comparator.reverseOrder())
+                        .map(history::node)
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .toList();
+        // The other lines explain the first broken rule, which is another violation.
         return visible.isEmpty()
                 ? List.of()
-                : lastLines(directory.nodeNames(), LINES, visible.getAsLong());
+                : lastLines(
+                        nodes, LINES, visible.getAsLong(), RecordedMessages::isSimulatedMessage);
     }
 
-    private List<NodeFact> lastLines(List<String> nodes, int most, long nanos) {
-        List<NodeFact> lines = new ArrayList<>();
-        for (String node : nodes) {
-            Path log = directory.node(node).resolve("node.log");
-            try {
-                long length = length(log, originNanos + nanos + LATE_NANOS);
-                lines(log, length, most).forEach(line -> lines.add(NodeFact.logLine(node, line)));
-            } catch (IOException | NumberFormatException e) {
-                // Old records have no such times, and a log is only an explanation.
-            }
-        }
-        return lines;
-    }
-
-    /// How long the log was at this time.
-    private static long length(Path log, long nanos) throws IOException {
-        long length = 0;
-        for (String line : Files.readAllLines(log.resolveSibling("node.log.times"))) {
-            int space = line.indexOf(' ');
-            if (Long.parseLong(line.substring(0, space)) > nanos) {
-                break;
-            }
-            length = Long.parseLong(line.substring(space + 1));
-        }
-        return length;
-    }
-
-    private static List<String> lines(Path log, long length, int most) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
-            byte[] end = new byte[(int) Math.min(MAX_BYTES, Math.min(length, file.length()))];
-            file.seek(Math.min(length, file.length()) - end.length);
-            file.readFully(end);
-            List<String> lines =
-                    new String(end, StandardCharsets.UTF_8)
-                            .lines()
-                            .filter(line -> !line.isBlank())
-                            .map(line -> line.replace("\t", "    "))
-                            .map(it ->
-                                    it.length() > MAX_LENGTH
-                                            ? it.substring(0, MAX_LENGTH) + "…"
-                                            : it)
-                            .toList();
-            return lines.subList(Math.max(0, lines.size() - most), lines.size());
-        }
+    /// Of each node, the last lines shortly before a moment.
+    private List<NodeFact> lastLines(
+            List<String> nodes, int most, long nanos, Predicate<String> isWanted) {
+        List<RecordedLogs.Line> recent =
+                new RecordedLogs(directory, originNanos)
+                        .nearest(new TreeSet<>(List.of(nanos)), LINES_READ).lines().stream()
+                                .filter(line ->
+                                        line.atNanos() <= nanos
+                                                && line.atNanos() >= nanos - RECENT_NANOS)
+                                .filter(line -> isWanted.test(line.text()))
+                                .toList();
+        return nodes.stream()
+                .flatMap(node ->
+                        recent.reversed().stream()
+                                .filter(line -> line.node().equals(node))
+                                .limit(most)
+                                .toList()
+                                .reversed()
+                                .stream())
+                .map(line -> NodeFact.logLine(line.node(), line.text()))
+                .toList();
     }
 }

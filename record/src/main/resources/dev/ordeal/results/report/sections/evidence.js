@@ -9,19 +9,18 @@
     if (!finding.evidence.length) {
       body.append(el("div", { class: "case" }, el("h3", {}, badge(finding.state), finding.check), el("p", { class: "sentence" }, finding.sentence)));
     }
-    if (finding.evidenceLeftOut) body.append(el("p", { class: "hint" }, "and " + plural(finding.evidenceLeftOut, "more piece") + " of evidence in verdict.json"));
+    const folds = new Map();
     for (const one of finding.evidence) {
       const heading = el("h3", {}, badge(finding.state), el("span", {}, finding.check + (evidence.length > 1 ? " · evidence " + one.number : "")));
       // The banner has the same text.
-      const said = one.number === 1 && document.getElementById("sentence").textContent.startsWith(one.sentence);
+      const first = one === cases[0].evidence[0];
+      const said = first && document.getElementById("sentence").textContent.includes(one.sentence);
       const bare = !one.core.length && !one.facts.length;
       const sentence = said && !bare ? null : el("p", { class: "sentence" }, one.sentence);
-      // One piece of evidence is enough, so the others of the same check are folded.
-      const first = one === finding.evidence[0];
-      const block = first ? el("div", { class: "case" }, heading, sentence) : el("details", { class: "case" }, el("summary", {}, heading, sentence));
-      if (!first) block.addEventListener("toggle", () => { for (const draw of pictures) draw(); });
-      body.append(block);
-      if (bare && finding.state === "violated") block.append(el("p", { class: "hint" }, "This check names no operations, so there is no picture. A check of your own can name them: see docs/reference/your-checks.md."));
+      const block = el("div", { class: "case" }, heading, sentence);
+      if (!first && !folds.has(one.title)) folds.set(one.title, body.appendChild(fold(finding, one.title)));
+      (first ? body : folds.get(one.title)).append(block);
+      if (bare && finding.state === "violated" && !one.rule) block.append(el("p", { class: "hint" }, "This check names no operations, so there is no picture. A check of your own can name them: see docs/reference/your-checks.md."));
       if (one.steps.length) block.append(cycle(one));
       if (one.core.length) block.append(picture(one), operationsInvolved(one));
       if (one.operationsLeftOut) block.append(el("p", { class: "hint" }, "and " + plural(one.operationsLeftOut, "operation") + " more, all in verdict.json"));
@@ -37,6 +36,17 @@
           el("ol", { class: "reasons" }, one.reasons.map((r) => el("li", {}, r))));
       }
     }
+    if (finding.evidenceLeftOut) body.append(el("p", { class: "hint" }, "and " + plural(finding.evidenceLeftOut, "more piece") + " of evidence in verdict.json"));
+  }
+
+  /** Only the evidence of the headline is open. The rest has one line for each check and rule. */
+  function fold(finding, title) {
+    const similar = finding.evidence.filter((one) => one.title === title);
+    const number = similar.includes(cases[0].evidence[0]) ? plural(similar.length - 1, "more example") : plural(similar.length, "example");
+    const details = el("details", { class: "similar" },
+      el("summary", {}, badge(finding.state), " " + finding.check + (title ? ": " + title : ""), el("span", { class: "muted" }, " · " + number)));
+    details.addEventListener("toggle", () => { for (const draw of pictures) draw(); });
+    return details;
   }
 
   /** A cycle of transactions from top to bottom, each arrow with its reason; the line on the left leads back to the first. */
@@ -70,36 +80,8 @@
   }
 
   function nodeFacts(one) {
-    const box = el("div", {}, el("h4", {}, "What the nodes recorded"));
-    const indexes = [...new Set(one.facts.map((f) => f.index))].filter((i) => i > 0);
-    const columns = [...new Set(one.facts.map(life))];
-    const comparable = columns.length > 1 && indexes.some((i) => new Set(one.facts.filter((f) => f.index === i).map(life)).size > 1);
-    function life(f) { return f.node + (f.incarnation > 1 ? ", life " + f.incarnation : ""); }
-    function said(f) { return (f.term > 0 ? "term " + f.term + ": " : "") + f.what; }
-    if (!comparable) {
-      box.append(table(null, ["Node", "Life", "Log index", "Term", "What"],
-        one.facts.map((f) => [f.node, String(f.incarnation), f.index > 0 ? count(f.index) : "–", f.term > 0 ? String(f.term) : "–", f.what])));
-      return box;
-    }
-    const rows = indexes.sort((a, b) => a - b).map((index) => {
-      const cells = columns.map((column) => one.facts.filter((f) => f.index === index && life(f) === column));
-      const texts = cells.map((facts) => facts.map(said).join("; "));
-      const votes = new Map();
-      for (const text of texts) if (text) votes.set(text, (votes.get(text) || 0) + 1);
-      const usual = [...votes].sort((a, b) => b[1] - a[1])[0][0];
-      const tie = [...votes.values()].filter((v) => v === votes.get(usual)).length > 1;
-      return el("tr", {}, el("th", { scope: "row" }, "index " + count(index)), texts.map((text) => {
-        const differs = text && votes.size > 1 && (tie || text !== usual);
-        return el("td", { class: differs ? "differs" : null }, text ? el("code", {}, text) : el("span", { class: "muted" }, "nothing shown"),
-          differs ? el("span", { class: "flag" }, "≠ differs") : null);
-      }));
-    });
-    const rest = one.facts.filter((f) => !(f.index > 0));
-    box.append(el("div", { class: "scroll" }, el("table", { class: "compare" },
-      el("caption", {}, "What each node applied at the same place of the log; these must be equal."),
-      el("thead", {}, el("tr", {}, el("td", {}), columns.map((c) => el("th", { scope: "col" }, c)))), el("tbody", {}, rows))));
-    if (rest.length) box.append(table(null, ["Node", "Life", "Term", "What"], rest.map((f) => [f.node, String(f.incarnation), f.term > 0 ? String(f.term) : "–", f.what])));
-    return box;
+    return el("div", {}, el("h4", {}, "What the nodes recorded"), table(null, ["Node", "Life", "Log index", "Term", "What"],
+      one.facts.map((f) => [f.node, String(f.incarnation), f.index > 0 ? count(f.index) : "–", f.term > 0 ? String(f.term) : "–", f.what])));
   }
 
   function picture(one) {

@@ -1,0 +1,87 @@
+package dev.ordeal.results.report;
+
+import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Rule;
+import dev.ordeal.checker.commit.NodeFact;
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.results.record.TriageNotes;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The one violation that the first screen of a report describes: the piece of evidence that gives the verdict its sentence. The faults,
+/// the log lines, the story and `finding.md` all derive from it.
+final class ChosenViolation {
+    final Finding finding;
+
+    /// When the damage was done at the latest. A fault that began later has nothing to do with it.
+    final long atNanos;
+
+    /// False if the evidence names nothing that has a time, so that [#atNanos] is only the end of the run.
+    final boolean hasMoment;
+
+    /// The operations of its evidence.
+    final List<Operation> operations;
+
+    final List<NodeFact> nodeFacts;
+    final Writers writers;
+
+    /// @param judgement a violated one
+    ChosenViolation(ReportedRun run, Judgement judgement) {
+        finding = judgement.violated().getFirst();
+        Evidence evidence = evidence();
+        atNanos = run.visible(evidence);
+        operations =
+                evidence.operations().stream().distinct().map(run.history()::operation).toList();
+        nodeFacts = evidence.nodeFacts();
+        hasMoment = !operations.isEmpty() || !nodeFacts.isEmpty() || evidence.atNanos() != null;
+        writers = new Writers(run.history(), judgement.violated());
+    }
+
+    Evidence evidence() {
+        return Findings.evidence(finding).getFirst();
+    }
+
+    /// Whether shrinking has shown that this violation needs each fault of the plan. The shrinker preserves one symptom of one check, and
+    /// says nothing about the other violations of its run.
+    boolean needsEachFault(TriageNotes triage) {
+        String rule = evidence().rule();
+        return triage.minimal()
+                && (triage.check() == null || finding.check().equals(triage.check()))
+                && (rule.isEmpty()
+                        || finding.rules().stream()
+                                .limit(1)
+                                .map(Rule::name)
+                                .allMatch(rule::equals));
+    }
+
+    /// The operations of the evidence, then the others that wrote what these read.
+    List<Operation> withWriters() {
+        Stream<Operation> wrote =
+                operations.stream()
+                        .flatMap(reader -> writers.sources(reader).stream())
+                        .map(Writers.Source::writer);
+        return Stream.concat(operations.stream(), wrote).distinct().toList();
+    }
+
+    /// Whether the verdict names the value of this operation. A check of the database quotes a row, and does not know who made it.
+    boolean quotes(Operation operation) {
+        return operation.argument() instanceof String value
+                && finding.verdict().sentence().contains("\"" + value + "\"");
+    }
+
+    /// The operations of the evidence, the latest first; of long evidence only a dozen.
+    List<Operation> lastOperations() {
+        return operations.stream()
+                .sorted(Comparator.comparingInt(Operation::index).reversed())
+                .limit(12)
+                .toList();
+    }
+
+    /// When the first operation of the evidence began; without operations, when the violation was visible.
+    long sinceNanos() {
+        return operations.stream().mapToLong(Operation::invokedNanos).min().orElse(atNanos);
+    }
+}
