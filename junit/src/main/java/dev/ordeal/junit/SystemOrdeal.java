@@ -21,6 +21,7 @@ import dev.ordeal.workloads.regression.Regression;
 import dev.ordeal.workloads.regression.RegressionFile;
 import dev.ordeal.workloads.regression.Retest;
 import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.triage.Confirmed;
 import dev.ordeal.workloads.workload.OperationMix;
@@ -50,6 +51,9 @@ public final class SystemOrdeal {
     private int keys = RunDefaults.KEYS;
     private ClusterKind cluster = RunDefaults.CLUSTER;
     private final List<String> allowed = new ArrayList<>();
+    private Session.ClusterFactory clusters = LiveClusters::create;
+    private boolean isBuiltIn;
+    private @Nullable String bug;
     @Nullable JudgedRun judged;
     Retest.@Nullable Result retested;
 
@@ -139,6 +143,18 @@ public final class SystemOrdeal {
         return this;
     }
 
+    /// Stores the system's own name and its planted bug in the plan, so that the command line can replay it.
+    SystemOrdeal builtIn(@Nullable String plantedBug) {
+        isBuiltIn = true;
+        bug = plantedBug;
+        return this;
+    }
+
+    SystemOrdeal on(Session.ClusterFactory factory) {
+        clusters = factory;
+        return this;
+    }
+
     /// Runs the test and judges the record. A failure is [thrown][OrdealTest] when the test ends.
     ///
     /// @throws ClusterException if the system does not run, or the faults cannot be injected
@@ -149,7 +165,7 @@ public final class SystemOrdeal {
                 retest(plan, name);
                 return;
             }
-            Scenario scenario = scenario(name);
+            Scenario scenario = scenario(isBuiltIn ? system.name() : name);
             judged =
                     Executor.of(scenario)
                             .record(
@@ -158,6 +174,7 @@ public final class SystemOrdeal {
                                                             scenario.rules().allowing(allowed)),
                                                     folder)
                                             .repeatedBy("-Dordeal.seed=" + seed)
+                                            .on(clusters)
                                             .adapting(this::possible));
         } finally {
             Instances.remove(name);
@@ -180,7 +197,7 @@ public final class SystemOrdeal {
                         keys,
                         timeout,
                         cluster,
-                        null,
+                        bug,
                         true,
                         false);
         return planned(spec, Conditions.calm(SimulatedSystems.tuning(name)));

@@ -12,6 +12,12 @@ public final class DockerCluster {
 
     public static LiveCluster create(ClusterSpec spec, Scheduler scheduler) {
         OptionalLibraries.DOCKER.require();
-        return new LiveCluster(spec, scheduler, new DockerHost(spec));
+        return create(spec, scheduler, new DockerJavaLauncher());
+    }
+
+    /// @param launcher the cluster closes it
+    public static LiveCluster create(
+            ClusterSpec spec, Scheduler scheduler, ContainerLauncher launcher) {
+        return new LiveCluster(spec, scheduler, new DockerHost(spec, launcher));
     }
 }

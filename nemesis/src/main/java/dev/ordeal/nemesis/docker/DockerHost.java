@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.CreateNetworkCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.ConflictException;
@@ -22,7 +23,6 @@ import com.github.dockerjava.api.model.Network.Ipam;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Volume;
-import com.github.dockerjava.core.DefaultDockerClientConfig;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.AssertingShell;
@@ -95,9 +95,7 @@ final class DockerHost extends PublishedHost<String> {
     private static final int FIRST_HOST = 11;
     private static final int FAREWELL_SECONDS = 2;
 
-    /// On a machine with much other work the first answer may take longer than ten seconds.
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
+    private final ContainerLauncher launcher;
     private final LabelledResources belongings;
 
     /// The nodes' addresses on the network of peers.
@@ -116,8 +114,9 @@ final class DockerHost extends PublishedHost<String> {
     private record Site(
             DockerClient docker, String image, String peers, String subnet, String clients) {}
 
-    DockerHost(ClusterSpec spec) {
+    DockerHost(ClusterSpec spec, ContainerLauncher launcher) {
         super(spec);
+        this.launcher = launcher;
         this.belongings = new LabelledResources(UUID.randomUUID().toString(), spec.directory());
         spec.ids().forEach(this::publish);
     }
@@ -129,7 +128,8 @@ final class DockerHost extends PublishedHost<String> {
             throw new ClusterException(
                     spec.system().name() + " has no container image: use --cluster process");
         }
-        DockerClient docker = connect();
+        DockerClient docker = launcher.connect(spec.notes());
+        engine = docker;
         int left = LabelledResources.removeOrphans(docker);
         if (left > 0) {
             String runs = left == 1 ? "run" : "runs";
@@ -158,43 +158,7 @@ final class DockerHost extends PublishedHost<String> {
         filterBothEnds(cut);
     }
 
-    private DockerClient connect() {
-        String address = "DOCKER_HOST";
-        try {
-            var config = DefaultDockerClientConfig.createDefaultConfigBuilder().build();
-            address = config.getDockerHost().toString();
-            Optional<String> why = EngineAddress.whyNot(address);
-            if (why.isPresent()) {
-                throw new ClusterException(why.get());
-            }
-            DockerClient docker = LabelledResources.client(config);
-            engine = docker;
-            String version = version(docker, PATIENCE);
-            spec.notes().accept("Docker engine %s at %s".formatted(version, address));
-            return docker;
-        } catch (ClusterException e) {
-            throw e;
-        } catch (RuntimeException e) {
-            throw new ClusterException(
-                    "no Docker engine answers at %s (%s): start one (dockerd, Docker Desktop), correct DOCKER_HOST, or use --cluster process"
-                            .formatted(address, oneLine(root(e))),
-                    e);
-        }
-    }
-
-    /// A client would wait for minutes for an engine that accepts connections and does not answer.
-    static String version(DockerClient docker, Duration patience) {
-        return CompletableFuture.supplyAsync(
-                        () -> Optional.of(docker.versionCmd().exec().getVersion()),
-                        Thread::startVirtualThread)
-                .completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS)
-                .join()
-                .orElseThrow(() ->
-                        new IllegalStateException(
-                                "no answer within " + patience.toMillis() + " ms"));
-    }
-
-    private static String oneLine(Throwable e) {
+    static String oneLine(Throwable e) {
         return String.valueOf(e.getMessage()).replaceAll("\\s+", " ").strip();
     }
 
@@ -246,13 +210,12 @@ final class DockerHost extends PublishedHost<String> {
         Site here = site();
         Launch launch = launch(node);
         try {
-            String container = started.get(node);
-            if (container == null) {
-                container = seenThrough(() -> make(here, node, launch));
-                started.put(node, container);
+            if (started.containsKey(node)) {
+                seenThrough(here.docker.startContainerCmd(started(node))::exec);
+            } else {
+                seenThrough(() -> firstStart(here, node, launch));
             }
-            seenThrough(here.docker.startContainerCmd(container)::exec);
-            filters.put(node, new PacketFilter(here.docker, container));
+            filters.put(node, new PacketFilter(here.docker, started(node)));
         } catch (NotModifiedException e) {
             LOG.warn("{} runs already", node);
         } catch (CancellationException e) {
@@ -279,7 +242,7 @@ final class DockerHost extends PublishedHost<String> {
         }
     }
 
-    private static Throwable root(Throwable e) {
+    static Throwable root(Throwable e) {
         Throwable root = e;
         while (root.getCause() != null) {
             root = root.getCause();
@@ -287,8 +250,22 @@ final class DockerHost extends PublishedHost<String> {
         return root;
     }
 
-    /// Makes a container on both networks, and returns its id.
-    private String make(Site here, NodeId node, Launch launch) {
+    /// Starts a new container on both networks, and returns its id.
+    private String firstStart(Site here, NodeId node, Launch launch) {
+        launcher.launch(
+                node,
+                here.image,
+                command -> configure(command, here, node, launch),
+                container -> {
+                    // Before the start, because a node that cannot find its address ends.
+                    connectToPeers(here, node, container);
+                    started.put(node, container);
+                });
+        return started(node);
+    }
+
+    /// Keeps the labels and variables that the launcher has set.
+    private void configure(CreateContainerCmd command, Site here, NodeId node, Launch launch) {
         List<String> arguments =
                 new ArrayList<>(List.of(script(launch, spec.system().gracefulStop(node)), "sh"));
         arguments.addAll(launch.command());
@@ -307,23 +284,24 @@ final class DockerHost extends PublishedHost<String> {
                         .withNetworkMode(here.clients)
                         .withPortBindings(ports)
                         .withCapAdd(Capability.NET_ADMIN);
-        String container =
-                here.docker
-                        .createContainerCmd(here.image)
-                        .withName(containerName(node.name()))
-                        .withLabels(belongings.labels())
-                        .withHostConfig(host)
-                        .withExposedPorts(ports.stream().map(PortBinding::getExposedPort).toList())
-                        .withEnv(
-                                environment.entrySet().stream()
-                                        .map(it -> it.getKey() + "=" + it.getValue())
-                                        .toList())
-                        .withWorkingDir(userDirectory().isPresent() ? INSIDE.toString() : "")
-                        .withEntrypoint("sh", "-c")
-                        .withCmd(arguments)
-                        .exec()
-                        .getId();
-        // Before the start, because a node that cannot find its address ends.
+        Map<String, String> labels =
+                new TreeMap<>(Objects.requireNonNullElse(command.getLabels(), Map.of()));
+        labels.putAll(belongings.labels());
+        List<String> variables =
+                new ArrayList<>(
+                        List.of(Objects.requireNonNullElse(command.getEnv(), new String[0])));
+        environment.forEach((name, value) -> variables.add(name + "=" + value));
+        command.withName(containerName(node.name()))
+                .withLabels(labels)
+                .withHostConfig(host)
+                .withExposedPorts(ports.stream().map(PortBinding::getExposedPort).toList())
+                .withEnv(variables)
+                .withWorkingDir(userDirectory().isPresent() ? INSIDE.toString() : "")
+                .withEntrypoint("sh", "-c")
+                .withCmd(arguments);
+    }
+
+    private void connectToPeers(Site here, NodeId node, String container) {
         var address = new ContainerNetwork.Ipam().withIpv4Address(addresses.get(node));
         here.docker
                 .connectToNetworkCmd()
@@ -331,7 +309,6 @@ final class DockerHost extends PublishedHost<String> {
                 .withNetworkId(here.peers)
                 .withContainerNetwork(new ContainerNetwork().withIpamConfig(address))
                 .exec();
-        return container;
     }
 
     /// `ordeal-RUN-NODE`, with the name of the run's directory. The random end keeps runs in different results directories apart.
@@ -690,7 +667,8 @@ final class DockerHost extends PublishedHost<String> {
     @Override
     public void close() {
         closed = true;
-        try (DockerClient docker = engine) {
+        DockerClient docker = engine;
+        try (launcher) {
             if (docker != null) {
                 started.keySet().parallelStream()
                         .filter(node -> life(node) == Life.RUNNING)
@@ -698,8 +676,6 @@ final class DockerHost extends PublishedHost<String> {
                 LabelledResources.remove(docker, belongings.run());
                 started.clear();
             }
-        } catch (IOException e) {
-            LOG.debug("the connection to the engine was not closed", e);
         }
         if (watchdog != null) {
             watchdog.close();

@@ -45,7 +45,7 @@ final class EngineAddressTest {
     void anEngineThatDoesNotAnswerIsRefusedSoon() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 DockerClient docker = client(silent.getLocalPort())) {
-            assertThatThrownBy(() -> DockerHost.version(docker, Duration.ofMillis(50)))
+            assertThatThrownBy(() -> DockerJavaLauncher.version(docker, Duration.ofMillis(50)))
                     .hasMessage("no answer within 50 ms");
         }
         // A port that is held but not listened to: a port that was only given back may be another
@@ -53,7 +53,7 @@ final class EngineAddressTest {
         try (Socket held = new Socket()) {
             held.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             try (DockerClient docker = client(held.getLocalPort())) {
-                assertThatThrownBy(() -> DockerHost.version(docker, Duration.ofSeconds(10)))
+                assertThatThrownBy(() -> DockerJavaLauncher.version(docker, Duration.ofSeconds(10)))
                         .hasRootCauseInstanceOf(ConnectException.class);
             }
         }

@@ -71,6 +71,7 @@ public final class Session {
 
     private Adaptation adaptation = (plan, cluster) -> plan;
     private Watcher watcher = (time, runner) -> () -> {};
+    private ClusterFactory clusters = LiveClusters::create;
     private boolean isAdapted;
     private boolean listsItself = true;
 
@@ -84,6 +85,10 @@ public final class Session {
         /// Returns the part of the scenario that the cluster can carry out. Called before any node starts. If it throws, there is
         /// no run and no record.
         Scenario to(Scenario scenario, Cluster cluster);
+    }
+
+    public interface ClusterFactory {
+        Cluster create(ClusterKind kind, ClusterSpec spec, EventLoop loop);
     }
 
     public interface Watcher {
@@ -123,6 +128,12 @@ public final class Session {
 
     public Session adapting(Adaptation toCluster) {
         adaptation = toCluster;
+        return this;
+    }
+
+    /// Lets `factory` create the cluster of a run in real time.
+    public Session on(ClusterFactory factory) {
+        clusters = factory;
         return this;
     }
 
@@ -310,7 +321,7 @@ public final class Session {
     Cluster createCluster(EventLoop loop) {
         ClusterSpec spec = clusterSpec();
         system = spec.system();
-        return LiveClusters.create(scenario.spec().cluster(), spec, loop);
+        return clusters.create(scenario.spec().cluster(), spec, loop);
     }
 
     /// What the start waits for, if not for the nodes.

@@ -1,0 +1,89 @@
+package dev.ordeal.nemesis.docker;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.core.DefaultDockerClientConfig;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.ClusterException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Starts containers with docker-java alone, on the engine that `DOCKER_HOST` names.
+final class DockerJavaLauncher implements ContainerLauncher {
+    private static final Logger LOG = LoggerFactory.getLogger(DockerJavaLauncher.class);
+
+    /// On a machine with much other work the first answer may take longer than ten seconds.
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private volatile @Nullable DockerClient engine;
+
+    @Override
+    public DockerClient connect(Consumer<String> notes) {
+        String address = "DOCKER_HOST";
+        try {
+            var config = DefaultDockerClientConfig.createDefaultConfigBuilder().build();
+            address = config.getDockerHost().toString();
+            Optional<String> why = EngineAddress.whyNot(address);
+            if (why.isPresent()) {
+                throw new ClusterException(why.get());
+            }
+            DockerClient docker = LabelledResources.client(config);
+            engine = docker;
+            String version = version(docker, PATIENCE);
+            notes.accept("Docker engine %s at %s".formatted(version, address));
+            return docker;
+        } catch (ClusterException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw new ClusterException(
+                    "no Docker engine answers at %s (%s): start one (dockerd, Docker Desktop), correct DOCKER_HOST, or use --cluster process"
+                            .formatted(address, DockerHost.oneLine(DockerHost.root(e))),
+                    e);
+        }
+    }
+
+    /// A client would wait for minutes for an engine that accepts connections and does not answer.
+    static String version(DockerClient docker, Duration patience) {
+        return CompletableFuture.supplyAsync(
+                        () -> Optional.of(docker.versionCmd().exec().getVersion()),
+                        Thread::startVirtualThread)
+                .completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS)
+                .join()
+                .orElseThrow(() ->
+                        new IllegalStateException(
+                                "no answer within " + patience.toMillis() + " ms"));
+    }
+
+    @Override
+    public void launch(
+            NodeId node,
+            String image,
+            Consumer<CreateContainerCmd> settings,
+            Consumer<String> beforeStart) {
+        DockerClient docker = Objects.requireNonNull(engine);
+        CreateContainerCmd command = docker.createContainerCmd(image);
+        settings.accept(command);
+        String container = command.exec().getId();
+        beforeStart.accept(container);
+        docker.startContainerCmd(container).exec();
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (engine != null) {
+                engine.close();
+            }
+        } catch (IOException e) {
+            LOG.debug("the connection to the engine was not closed", e);
+        }
+    }
+}
