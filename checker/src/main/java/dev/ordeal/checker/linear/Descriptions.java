@@ -68,7 +68,7 @@ public final class Descriptions {
     /// Why an open operation does not extend an order.
     ///
     /// @param fits whether the model would accept it in this state
-    static String stuck(History history, int i, @Nullable Object state, boolean fits) {
+    public static String stuck(History history, int i, @Nullable Object state, boolean fits) {
         String why =
                 fits
                         ? " fits the state %s, but does not help: with it, the next response is still impossible"
@@ -76,7 +76,8 @@ public final class Descriptions {
         return timed(history, i) + why.formatted(state(history, i, state));
     }
 
-    private static String state(History history, int i, @Nullable Object state) {
+    /// A state of the object that operation `i` acts on.
+    public static String state(History history, int i, @Nullable Object state) {
         boolean lock = history.f(i).equals("acquire") || history.f(i).equals("release");
         return lock && state instanceof Boolean held ? (held ? "held" : "free") : value(state);
     }

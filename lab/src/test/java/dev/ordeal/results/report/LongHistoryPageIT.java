@@ -38,7 +38,10 @@ final class LongHistoryPageIT {
         assertThat(opened.errors()).isEmpty();
         String dom = opened.dom();
         assertThat(ReportPageIT.section(dom, "evidence"))
-                .contains("State after it", "is in no order", "Why nothing can come next");
+                .contains(
+                        "class=\"precedence\"><g",
+                        "The longest legal order has",
+                        "Why nothing can come next");
         Matcher shown =
                 Pattern.compile("aria-live=\"polite\">([\\d.]+) ms to ([\\d.]+) ms").matcher(dom);
         assertThat(shown.find()).isTrue();

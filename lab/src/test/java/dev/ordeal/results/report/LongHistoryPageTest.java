@@ -23,8 +23,9 @@ final class LongHistoryPageTest {
         assertThat(page.judgement().verdict()).isInstanceOf(Verdict.Violated.class);
         assertThat(page.html().length()).isLessThan(5_000_000);
         JsonNode evidence = page.data().path("findings").path(0).path("evidence").path(0);
-        assertThat(evidence.path("prefix").asInt()).isGreaterThan(400_000);
-        assertThat(evidence.path("reasons").path(0).asText())
+        assertThat(evidence.at("/order/steps").size())
+                .isEqualTo(evidence.path("operations").size() - 1);
+        assertThat(evidence.at("/order/reasons/0").asText())
                 .contains("cannot be next: the state is");
         Map<Integer, Integer> places = new HashMap<>();
         JsonNode columns = page.data().path("operations");

@@ -15,7 +15,7 @@ public final class DockerCluster {
         return create(spec, scheduler, new DockerJavaLauncher());
     }
 
-    /// @param launcher the cluster closes it
+    /// A cluster whose containers `launcher` starts. The cluster closes it.
     public static LiveCluster create(
             ClusterSpec spec, Scheduler scheduler, ContainerLauncher launcher) {
         return new LiveCluster(spec, scheduler, new DockerHost(spec, launcher));

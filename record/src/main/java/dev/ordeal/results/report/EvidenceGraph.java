@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import org.jgrapht.Graph;
+import org.jgrapht.Graphs;
 import org.jgrapht.alg.TransitiveReduction;
 import org.jgrapht.graph.DirectedMultigraph;
 import org.jgrapht.graph.SimpleDirectedGraph;
@@ -25,8 +26,8 @@ import org.jgrapht.nio.dot.DOTExporter;
 import org.jgrapht.nio.graphml.GraphMLExporter;
 import org.jgrapht.nio.graphml.GraphMLExporter.AttributeCategory;
 
-/// The evidence as a graph for other tools. Each vertex is an operation. Each edge leads to an operation that must come later, and
-/// its label says why.
+/// The evidence as a graph, for [PrecedenceSearch], the picture and other tools. Each vertex is an operation. Each edge leads to an
+/// operation that must come later, and its label says why.
 ///
 /// For a cycle of transactions it has the edges of the cycle; for other evidence the order of time, without edges that follow from
 /// others.
@@ -37,7 +38,7 @@ public final class EvidenceGraph {
     private EvidenceGraph() {}
 
     /// Edges are compared by identity, because several with the same label may connect two operations.
-    private static final class Reason {
+    static final class Reason {
         private final String words;
 
         private Reason(String words) {
@@ -71,7 +72,7 @@ public final class EvidenceGraph {
             for (Evidence piece : Findings.evidence(finding)) {
                 piece.operations().forEach(graph::addVertex);
                 if (piece.steps().isEmpty()) {
-                    addTimes(graph, history, piece.operations());
+                    Graphs.addGraph(graph, precedence(history, piece.operations()));
                 } else {
                     addCycle(graph, piece);
                 }
@@ -88,8 +89,16 @@ public final class EvidenceGraph {
         }
     }
 
-    private static void addTimes(
-            Graph<Integer, Reason> graph, History history, List<Integer> operations) {
+    /// The arrows of the picture: the edges of the precedence graph, each as a pair of operations.
+    static List<List<Integer>> arrows(History history, List<Integer> operations) {
+        Graph<Integer, Reason> graph = precedence(history, operations);
+        return graph.edgeSet().stream()
+                .map(edge -> List.of(graph.getEdgeSource(edge), graph.getEdgeTarget(edge)))
+                .toList();
+    }
+
+    /// The transitive reduction of the real-time order: a path leads from each operation to those that were called after it returned.
+    static Graph<Integer, Reason> precedence(History history, List<Integer> operations) {
         Graph<Integer, Reason> times = new SimpleDirectedGraph<>(Reason.class);
         TreeSet<Integer> all = new TreeSet<>(operations);
         all.forEach(times::addVertex);
@@ -101,9 +110,7 @@ public final class EvidenceGraph {
             }
         }
         TransitiveReduction.INSTANCE.reduce(times);
-        for (Reason edge : times.edgeSet()) {
-            graph.addEdge(times.getEdgeSource(edge), times.getEdgeTarget(edge), edge);
-        }
+        return times;
     }
 
     private static <E extends BaseExporter<Integer, Reason>> E labelled(

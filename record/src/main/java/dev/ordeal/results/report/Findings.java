@@ -6,7 +6,6 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.KeyResult;
 import dev.ordeal.checker.Titles;
 import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.history.History;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -135,36 +133,6 @@ final class Findings {
         return finding.details().keys().stream()
                 .sorted(Comparator.comparing(key -> key.state() == KeyResult.State.VALID))
                 .toList();
-    }
-
-    /// The longest order of the operations of one piece of evidence, and why none of the others can come next.
-    ///
-    /// @param prefix the length of the longest order, or -1 if it is unknown
-    /// @param earliest whether the order ends at this evidence, and not earlier
-    record Stuck(long prefix, boolean earliest, List<String> reasons) {}
-
-    static Stuck stuck(History history, Finding finding, Evidence piece) {
-        return keyOf(history, finding, piece)
-                .map(KeyResult::furthest)
-                .map(it -> new Stuck(it.order().length, it.endsAtEvidence(), it.stuck()))
-                .orElse(new Stuck(-1, true, List.of()));
-    }
-
-    /// There is a piece for each key that is not valid. Undecided ones are in the same order, but of violations those with a name come
-    /// first.
-    private static Optional<KeyResult> keyOf(History history, Finding finding, Evidence piece) {
-        String state = finding.verdict().label();
-        List<KeyResult> keys =
-                finding.details().keys().stream()
-                        .filter(key -> key.state().label().equals(state))
-                        .toList();
-        if (finding.verdict() instanceof Verdict.Violated
-                && keys.size() > 1
-                && !piece.operations().isEmpty()) {
-            Object wanted = history.key(piece.operations().getFirst());
-            return keys.stream().filter(key -> Objects.equals(key.key(), wanted)).findFirst();
-        }
-        return keys.stream().skip(evidence(finding).indexOf(piece)).findFirst();
     }
 
     /// The operations to show: all of a violation, or the end of an order.

@@ -38,7 +38,6 @@ final class PageData {
     private static final int MAX_EVIDENCE = 20;
     private static final int MAX_EVIDENCE_OPERATIONS = 200;
     private static final int MAX_FACTS = 100;
-    private static final int MAX_REASONS = 50;
     private static final int MAX_KEYS = 200;
     private static final int DENSITY_CELLS = 40_000;
 
@@ -139,7 +138,6 @@ final class PageData {
     private Map<String, Object> shown(Finding finding, Evidence piece) {
         List<Integer> operations = Findings.shown(finding, piece, MAX_EVIDENCE_OPERATIONS);
         int leftOut = piece.operations().size() - operations.size();
-        Findings.Stuck stuck = Findings.stuck(history, finding, piece);
         List<UnknownOutcome> unknown = first(piece.unknownOutcomes(), MAX_FACTS);
         Map<String, Object> shown = new LinkedHashMap<>();
         shown.put("kind", piece.kind());
@@ -156,9 +154,11 @@ final class PageData {
         shown.put("steps", leftOut == 0 ? piece.steps() : List.of());
         shown.put("operationsLeftOut", leftOut);
         shown.put("writers", run.otherWriters(piece));
-        shown.put("prefix", stuck.prefix());
-        shown.put("earliest", stuck.earliest());
-        shown.put("reasons", first(stuck.reasons(), MAX_REASONS));
+        shown.put("order", LongestOrder.of(history, finding, piece).orElse(null));
+        // A cycle has arrows of its own, which need not follow the time.
+        shown.put(
+                "arrows",
+                piece.steps().isEmpty() ? EvidenceGraph.arrows(history, operations) : List.of());
         shown.put("facts", first(piece.nodeFacts(), MAX_FACTS));
         shown.put("unknownOutcomes", unknown.stream().map(UnknownOutcome::sentence).toList());
         shown.put("factsLeftOut", Math.max(0, piece.nodeFacts().size() - MAX_FACTS));

@@ -255,16 +255,17 @@ public final class TextReport {
                     .forEach(it -> outcomes.add("#" + it.operation() + ", " + it.sentence()));
             operations(deeper + "  ", outcomes, MAX_FACTS);
         }
-        Findings.Stuck stuck = Findings.stuck(history, finding, piece);
-        if (stuck.prefix() >= 0) {
-            String order =
-                    stuck.earliest()
-                            ? "The longest possible order has "
-                            : "This is the smallest evidence, but there is an earlier violation: the longest possible order has ";
-            String next = stuck.reasons().isEmpty() ? "." : "; none of these can come next:";
-            line(deeper + order + plural(stuck.prefix(), "operation") + next);
-            operations(deeper + "  ", stuck.reasons(), MAX_REASONS);
-        }
+        LongestOrder.of(history, finding, piece).ifPresent(order -> order(deeper, order));
+    }
+
+    private void order(String indent, LongestOrder order) {
+        line(indent + order.sentence());
+        List<String> steps =
+                order.steps().stream()
+                        .map(step -> "#" + step.operation() + " " + step.words())
+                        .toList();
+        operations(indent + "  ", steps, MAX_OPERATIONS);
+        operations(indent + "  ", order.reasons(), MAX_REASONS);
     }
 
     private void operations(String indent, List<String> sentences, int most) {

@@ -38,7 +38,7 @@ final class TextReportTest {
                             n2, life 3  index 2  term 2  write x = v2
                             The nodes' records of operations without a response:
                               #3, process 0's write of y=v3 at n1 was committed at index 3 in term 2
-                            The longest possible order has 2 operations; none of these can come next:
+                            The longest order that the checker found for this key has 2 operations.
                               process 0's read of v1: the value is v2
 
                         Checks

@@ -93,7 +93,7 @@ final class CheckCommandTest {
                         "VIOLATED: stale read of x: process 1 still read absent, 1 µs after process 0 had written 1")
                 .contains("(decided by distinct: no value is written twice)\n\nEvidence 1")
                 .contains("read x → absent  ok  #1")
-                .contains("The longest possible order has 1 operation")
+                .contains("The longest legal order has 1 of these 2 operations")
                 .contains("cannot be next: the state is 1");
     }
 

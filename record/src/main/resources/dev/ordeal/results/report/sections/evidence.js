@@ -30,11 +30,7 @@
       if (logged.length) block.append(el("h4", {}, "What the nodes wrote to their logs"), table(null, ["Node", "Line"], logged.map((f) => [f.node, el("code", {}, f.what)]), ["time"]));
       if (one.factsLeftOut) block.append(el("p", { class: "hint" }, "and " + plural(one.factsLeftOut, "record") + " more, all in verdict.json"));
       if (one.unknownOutcomes.length) block.append(el("h4", {}, "The nodes' records of operations without a response"), el("ul", { class: "reasons" }, one.unknownOutcomes.map((f) => el("li", {}, f))));
-      if (one.prefix >= 0) {
-        block.append(el("h4", {}, one.reasons.length ? "Why nothing can come next" : "How far an order goes"),
-          el("p", { class: "hint" }, (one.earliest ? "" : "This is the smallest evidence, but there is an earlier violation. ") + "The longest possible order of operations on this key has " + plural(one.prefix, "operation") + "." + (one.reasons.length ? " None of the operations that are then open can follow:" : "")),
-          el("ol", { class: "reasons" }, one.reasons.map((r) => el("li", {}, r))));
-      }
+      if (one.order) block.append(longestOrder(one));
     }
     if (finding.evidenceLeftOut) body.append(el("p", { class: "hint" }, "and " + plural(finding.evidenceLeftOut, "more piece") + " of evidence in verdict.json"));
   }
@@ -49,6 +45,15 @@
     return details;
   }
 
+  /** The steps have the numbers of the picture. */
+  function longestOrder({ core, order }) {
+    const called = core.slice().sort((a, b) => a.invoked - b.invoked).map((o) => o.index);
+    return el("div", {}, el("h4", {}, order.reasons.length ? "Why nothing can come next" : "How far an order goes"), el("p", { class: "hint" }, order.sentence),
+      el("ul", { class: "order" },
+        order.steps.map((step) => el("li", {}, el("b", {}, String(called.indexOf(step.operation) + 1)), step.words)),
+        order.reasons.map((reason) => el("li", { class: "refused" }, el("b", {}, "✕"), reason))));
+  }
+
   /** A cycle of transactions from top to bottom, each arrow with its reason; the line on the left leads back to the first. */
   function cycle(one) {
     const members = one.operations.map((index) => one.core.find((o) => o.index === index));
@@ -61,14 +66,14 @@
   }
 
   function operationsInvolved(one) {
-    const nodes = one.core.some((o) => o.node), ordered = one.core.some((o) => o.place);
+    const nodes = one.core.some((o) => o.node);
     return table("The operations involved, in the order they were called. The numbers are those in the picture.",
-      ["No.", "Operation", "Called by", ...(nodes ? ["Through"] : []), "Called", "Answered", "Outcome", ...(ordered ? ["State after it"] : []), "In the history"],
+      ["No.", "Operation", "Called by", ...(nodes ? ["Through"] : []), "Called", "Answered", "Outcome", "In the history"],
       one.core.slice().sort((a, b) => a.invoked - b.invoked).map((o, i) => [
         String(i + 1), el("b", { style: "display:inline-block;min-width:11em" }, o.what), o.process, ...(nodes ? [o.node || "–"] : []), at(o.invoked, digitsFor(one)),
         o.ended === null ? "never" : at(o.ended, digitsFor(one)) + " (" + span(o.ended - o.invoked) + ")",
-        OUTCOMES[o.outcome] + (o.error ? ": " + o.error : ""), ...(ordered ? [o.place ? o.state : "is in no order"] : []), "#" + o.index]),
-      ["", "", "", ...(nodes ? [""] : []), "time", "time", "", ...(ordered ? [""] : []), "number"]);
+        OUTCOMES[o.outcome] + (o.error ? ": " + o.error : ""), "#" + o.index]),
+      ["", "", "", ...(nodes ? [""] : []), "time", "time", "", "number"]);
   }
 
   function digitsFor(one) {
@@ -95,6 +100,7 @@
       el("span", {}, sampleBar(OK), "answered ok"),
       one.core.concat(around).some((o) => o.outcome === FAILED) ? el("span", {}, sampleBar(FAILED), "failed, no effect") : null,
       one.core.concat(around).some((o) => o.outcome === UNKNOWN) ? el("span", {}, sampleBar(UNKNOWN), "no response: may take effect at any later time") : null,
+      one.arrows.length ? el("span", {}, sample((s) => s.append(arrow(1, 6, 25, 6))), "answered before the other was called, so it must come first") : null,
       el("span", {}, "A bar begins at the call and ends at the response. Long gaps are drawn shorter; the numbers above them are the real times."));
     let withOthers = around.length > 0 && around.length <= 16;
     if (around.length) {
@@ -127,6 +133,13 @@
       text = letters.slice(0, Math.floor(kept / 2)).join("") + "…" + letters.slice(-Math.ceil(kept / 2)).join("");
     }
     return text;
+  }
+
+  function arrow(x1, y1, x2, y2) {
+    const neck = x2 - 7, bend = Math.max(10, (neck - x1) / 2), ink = color("muted");
+    return svg("g", { "pointer-events": "none" },
+      svg("path", { d: `M${x1},${y1} C${x1 + bend},${y1} ${neck - bend},${y2} ${neck},${y2}`, fill: "none", stroke: ink, "stroke-width": 1.5 }),
+      svg("path", { d: `M${x2},${y2} l-8,-4 v8 z`, fill: ink }));
   }
 
   /** The evidence as lanes: one per process, time to the right, not to scale but in order. */
@@ -172,6 +185,7 @@
     }
     let y = top;
     const body = svg("g", {});
+    const drawn = new Map();
     function laneHead(process, node, height, main) {
       body.append(svg("line", { x1: 0, x2: width, y1: y, y2: y, stroke: color("grid") }));
       body.append(svg("text", { x: 14, y: y + height / 2 + (main && node ? -2 : 4), "font-size": main ? 13.5 : 11.5, "font-weight": main ? 650 : 400, fill: main ? color("ink") : color("muted") }, fit(narrow ? process.replace(/^(.)\w+/, "$1") : process, gutter - 22, 13.5, 650)));
@@ -195,6 +209,7 @@
           const barY = y + 24 + r * 42;
           const group = svg("g", {});
           const w = Math.max(6, bar.stop - bar.start);
+          drawn.set(bar.o.index, { left: bar.start - 2, right: bar.start + w + 1, y: barY + 7 });
           const rect = outcomeBar(group, bar.o.outcome, bar.start, barY, w, 14);
           rect.setAttribute("stroke", color("violated"));
           rect.setAttribute("stroke-width", 2.5);
@@ -253,7 +268,8 @@
         }
       }
     });
-    picture.append(ruler, body);
+    const arrows = one.arrows.map((edge) => edge.map((index) => drawn.get(index))).map(([from, to]) => arrow(from.right, from.y, to.left, to.y));
+    picture.append(ruler, svg("g", { class: "precedence" }, ...arrows), body);
     picture.setAttribute("height", y + 6);
     picture.setAttribute("viewBox", "0 0 " + width + " " + (y + 6));
     return picture;
