@@ -1,7 +1,7 @@
 package dev.ordeal.systems.compose;
 
+import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.systems.image.ImageSource;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -212,7 +212,7 @@ public final class ComposeService {
     private void readEnvironment() {
         for (Value entry : keys.get("env_file").list()) {
             Path file = entry.orUnder("path").path();
-            if (Files.exists(file) || isRequired(entry)) {
+            if (DescriptionFiles.exists(file) || isRequired(entry)) {
                 environment.putAll(entry.variablesIn(file, environment));
             }
         }

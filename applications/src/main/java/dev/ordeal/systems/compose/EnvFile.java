@@ -1,6 +1,9 @@
 package dev.ordeal.systems.compose;
 
+import dev.ordeal.nemesis.system.DescriptionFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -83,7 +86,12 @@ final class EnvFile {
 
     private static String text(Path file) {
         try {
-            return Files.readString(file).replaceFirst("^\uFEFF", "").replace("\r\n", "\n");
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(DescriptionFiles.read(file)))
+                    .toString()
+                    .replaceFirst("^\uFEFF", "")
+                    .replace("\r\n", "\n");
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     Files.exists(file)

@@ -1,7 +1,7 @@
 package dev.ordeal.systems.compose;
 
+import dev.ordeal.nemesis.system.DescriptionFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class ProjectFiles {
     public static Map<String, String> variables(Path directory, Map<String, String> shell) {
         Map<String, String> variables = new HashMap<>(shell);
         Path file = directory.resolve(".env");
-        if (Files.isRegularFile(file)) {
+        if (DescriptionFiles.exists(file)) {
             EnvFile.read(file, shell::get).forEach(variables::putIfAbsent);
         }
         return variables;
@@ -73,7 +73,7 @@ public final class ProjectFiles {
                         Stream.of(file),
                         OVERRIDES.stream()
                                 .map(file::resolveSibling)
-                                .filter(Files::isRegularFile)
+                                .filter(DescriptionFiles::exists)
                                 .limit(1))
                 .toList();
     }

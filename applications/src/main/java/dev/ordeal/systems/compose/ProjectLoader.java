@@ -1,6 +1,6 @@
 package dev.ordeal.systems.compose;
 
-import java.nio.file.Files;
+import dev.ordeal.nemesis.system.DescriptionFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,7 +62,7 @@ final class ProjectLoader {
     }
 
     private static void addDotEnv(Value place, Path directory, Map<String, String> variables) {
-        if (Files.isRegularFile(directory.resolve(".env"))) {
+        if (DescriptionFiles.exists(directory.resolve(".env"))) {
             place.variablesIn(directory.resolve(".env"), Map.of()).forEach(variables::putIfAbsent);
         }
     }
@@ -180,7 +180,7 @@ final class ProjectLoader {
     }
 
     private static boolean requireFile(Value path) {
-        boolean exists = Files.isRegularFile(path.path());
+        boolean exists = DescriptionFiles.exists(path.path());
         if (!exists) {
             path.problem("there is no file " + path.path());
         }

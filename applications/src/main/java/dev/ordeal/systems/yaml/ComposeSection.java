@@ -1,7 +1,7 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.systems.compose.ProjectFiles;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +43,7 @@ record ComposeSection(
                                         : compose.texts("nodes"));
         target.ifPresent(to -> to.requireAmong(nodes));
         for (Path file : files) {
-            if (compose.has("file") && !Files.isRegularFile(file)) {
+            if (compose.has("file") && !DescriptionFiles.exists(file)) {
                 compose.problem("file", "compose.file: there is no file " + file + ": correct it");
             }
         }

@@ -1,5 +1,6 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
@@ -27,7 +28,7 @@ public final class ComposedServices {
     final Optional<ServiceImage> testImage;
 
     ComposedServices(ComposeSection section, Section description) {
-        if (!section.files().stream().allMatch(Files::isRegularFile)) {
+        if (!section.files().stream().allMatch(DescriptionFiles::exists)) {
             section.keys().throwIfAny();
         }
         Optional<Section> tests = description.section("tests");

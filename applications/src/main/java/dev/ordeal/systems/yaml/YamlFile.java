@@ -1,5 +1,6 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.systems.compose.ComposeFile;
 import java.io.ByteArrayInputStream;
@@ -122,7 +123,7 @@ final class YamlFile implements ComposeFile.Yaml {
     private String text() {
         byte[] bytes;
         try {
-            bytes = Files.readAllBytes(file);
+            bytes = DescriptionFiles.read(file);
         } catch (IOException e) {
             throw new InvalidSystemException(
                     Files.isDirectory(file)

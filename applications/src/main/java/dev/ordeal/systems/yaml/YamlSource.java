@@ -1,11 +1,11 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.SystemSource;
 import dev.ordeal.nemesis.system.TestedSystem;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ public final class YamlSource implements SystemSource {
             return Optional.empty();
         }
         Path file = Path.of(name);
-        if (!Files.isRegularFile(file)) {
+        if (!DescriptionFiles.exists(file)) {
             throw new InvalidSystemException(
                     "there is no file " + name + ": ordeal init writes one to begin with");
         }

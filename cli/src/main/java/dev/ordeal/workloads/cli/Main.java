@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.Closest;
+import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.workloads.cli.check.CheckCommand;
 import dev.ordeal.workloads.cli.check.VerifyCommand;
@@ -116,6 +117,10 @@ public final class Main implements BinaryOutput {
                     "--test-count",
                     "--seeds");
 
+    /// The commands whose runs must all get the same version of a description.
+    private static final Set<String> OF_ONE_DESCRIPTION =
+            Set.of("run", "explore", "shrink", "retest", "nightly");
+
     static {
         // Picocli sorts options, and numbers its completion script, in the user's language.
         Locale.setDefault(Locale.ENGLISH);
@@ -166,6 +171,7 @@ public final class Main implements BinaryOutput {
                         .orElseGet(Main::commandLine)
                         .setOut(new Output(System.out))
                         .setErr(err)
+                        .setExecutionStrategy(Main::executeInOwnProcess)
                         // Output shows control characters, those of colours too.
                         .setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF))
                         .execute(arguments);
@@ -191,6 +197,14 @@ public final class Main implements BinaryOutput {
                 .setParameterExceptionHandler(Main::reportBadArguments)
                 .setExecutionExceptionHandler(Main::reportFailure)
                 .setExitCodeExceptionMapper(failure -> ExitCode.FAILED.number());
+    }
+
+    private static int executeInOwnProcess(ParseResult whole) {
+        if (whole.hasSubcommand()
+                && OF_ONE_DESCRIPTION.contains(whole.subcommand().commandSpec().name())) {
+            DescriptionFiles.pin();
+        }
+        return execute(whole);
     }
 
     /// Runs the command. A group of commands, such as `client`, only prints its usage.

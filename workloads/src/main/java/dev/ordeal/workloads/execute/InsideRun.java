@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.jvm.IdlePolling;
 import dev.ordeal.nemesis.jvm.NodeVisit;
+import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Progress;
@@ -29,6 +30,9 @@ final class InsideRun {
     static final String HISTORY = "history.jsonl";
     static final String NODES = "nodes";
 
+    /// The files that describe the system, as the parent process has read them.
+    static final String DESCRIPTION = "description.properties";
+
     /// Why the run failed; missing if it did not.
     static final String FAILURE = "failure.txt";
 
@@ -42,6 +46,7 @@ final class InsideRun {
 
     public static void main(String[] arguments) throws IOException {
         try {
+            DescriptionFiles.pinSnapshot(FOLDER.resolve(DESCRIPTION));
             carryOut(PlanJson.read(Files.readString(FOLDER.resolve(PLAN))));
         } catch (RuntimeException | Error e) {
             e.printStackTrace();

@@ -8,6 +8,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Command;
+import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.virtual.agent.ChildJvm;
@@ -252,6 +253,7 @@ final class SimulatedJvm implements AutoCloseable {
             }
             Files.createDirectories(run);
             Files.writeString(run.resolve(InsideRun.PLAN), PlanJson.write(scenario.fromAnywhere()));
+            DescriptionFiles.writeSnapshot(run.resolve(InsideRun.DESCRIPTION));
             String kind = directory == null ? TRY : RECORDED;
             String file = steps == null ? "" : steps.toAbsolutePath().toString();
             long at = debugging == null ? -1 : debugging.atNanos();

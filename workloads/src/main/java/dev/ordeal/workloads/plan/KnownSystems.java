@@ -3,13 +3,13 @@ package dev.ordeal.workloads.plan;
 import dev.ordeal.nemesis.jvm.ProcessLocal;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.Attached;
+import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -40,18 +40,22 @@ final class KnownSystems {
 
     /// A plain word is the name of a system, even if the working directory has a file of that name, such as the program `etcd`.
     static boolean isFile(String system) {
-        return !system.matches("[\\w-]+") && new File(system).isFile();
+        return !system.matches("[\\w-]+")
+                && (new File(system).isFile()
+                        || DescriptionFiles.pinnedContent(Path.of(system)).isPresent());
     }
 
     private static Optional<TestedSystem> describedIn(String file) throws IOException {
-        String text = Files.readString(Path.of(file), StandardCharsets.ISO_8859_1);
+        String text = new String(DescriptionFiles.read(Path.of(file)), StandardCharsets.ISO_8859_1);
         Described last = LAST.get().get();
         if (last != null && last.file.equals(file) && last.text.equals(text)) {
             return Optional.of(last.system);
         }
         Optional<TestedSystem> found = Systems.named(file);
-        // These depend on other files, too.
-        found.filter(system -> !(system instanceof Attached || system instanceof FromImages))
+        // These depend on other files, too, which may change unless they are pinned.
+        found.filter(system ->
+                        DescriptionFiles.arePinned()
+                                || !(system instanceof Attached || system instanceof FromImages))
                 .ifPresent(system -> LAST.get().set(new Described(file, text, system)));
         return found;
     }

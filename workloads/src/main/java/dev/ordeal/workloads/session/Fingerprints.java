@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.session;
 
+import dev.ordeal.nemesis.system.DescriptionFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -20,8 +21,22 @@ final class Fingerprints {
 
     private Fingerprints() {}
 
-    /// Empty if it is no plain file that can be read.
+    /// Empty if it is no plain file that can be read. Of a description, the version that the runs get counts.
     static Optional<String> ofFile(File file) {
+        return DescriptionFiles.pinnedContent(file.toPath())
+                .map(Fingerprints::ofContent)
+                .or(() -> ofSavedFile(file));
+    }
+
+    private static String ofContent(byte[] content) {
+        CRC32 crc = new CRC32();
+        int length = Math.min(END_BYTES, content.length);
+        crc.update(content, 0, length);
+        crc.update(content, content.length - length, length);
+        return shortened(crc.getValue() + content.length);
+    }
+
+    private static Optional<String> ofSavedFile(File file) {
         if (!file.isFile()) {
             return Optional.empty();
         }

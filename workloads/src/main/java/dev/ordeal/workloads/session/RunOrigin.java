@@ -1,10 +1,10 @@
 package dev.ordeal.workloads.session;
 
+import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.plan.RunSpec;
 import java.net.URI;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ public record RunOrigin(String description, List<String> plugins, String mark) {
 
     public static Optional<Path> descriptionOf(RunSpec spec) {
         return Optional.of(Path.of(spec.system()).toAbsolutePath().normalize())
-                .filter(file -> isDescription(spec.system()) && Files.isRegularFile(file));
+                .filter(file -> isDescription(spec.system()) && DescriptionFiles.exists(file));
     }
 
     /// Writes nothing for a run that has neither.
