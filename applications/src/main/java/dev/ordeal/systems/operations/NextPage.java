@@ -2,6 +2,8 @@ package dev.ordeal.systems.operations;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.systems.http.HttpSession;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +58,49 @@ final class NextPage {
             value = Optional.ofNullable(response.headers().get(place));
         }
         return value.filter(found -> !found.equals(""));
+    }
+
+    /// Whether the response has this field or header, even if it is null or empty.
+    static boolean has(HttpSession.Response response, String place) {
+        return place.startsWith("/")
+                ? !HttpCall.parsed(response.body()).at(place).isMissingNode()
+                : response.headers().containsKey(place);
+    }
+
+    /// A field or header that may be meant, in a response that lacks the one of the description: it has the name of that one, or of the
+    /// parameter, or says that it is the next.
+    static Optional<String> likelyCursor(
+            HttpSession.Response response, String result, Pages pages) {
+        List<Field> fields = fieldsAround(HttpCall.parsed(response.body()), result);
+        if (first(fields, MORE, field -> field.value.equals(BooleanNode.FALSE)).isPresent()) {
+            return Optional.empty();
+        }
+        response.headers()
+                .forEach((name, value) ->
+                        fields.add(
+                                new Field(
+                                        name,
+                                        letters(name.replaceFirst("(?i)^x-", "")),
+                                        TextNode.valueOf(value),
+                                        false)));
+        String named = letters(pages.place().replaceFirst(".*[/.]", ""));
+        String param =
+                pages.kind() == Pages.Kind.CURSOR
+                        ? letters(pages.param().replaceFirst(".*/", ""))
+                        : named;
+        // A 1 under the name of the parameter is the number of this page.
+        return first(
+                        fields,
+                        Pattern.compile(String.join("|", named, param, NEXT.pattern())),
+                        field ->
+                                namesAPage(field)
+                                        && (field.name.equals(named)
+                                                || !field.value.asText().equals("1")))
+                .map(Field::pointer);
+    }
+
+    private static String letters(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
     }
 
     /// The `pages` of a description that would read on; empty if the response names no further page.
@@ -164,7 +209,7 @@ final class NextPage {
     private static void addFields(
             JsonNode object, JsonPointer at, boolean isAboutPages, List<Field> fields) {
         for (var property : object.properties()) {
-            String name = property.getKey().toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+            String name = letters(property.getKey());
             JsonPointer pointer = at.appendProperty(property.getKey());
             fields.add(new Field(pointer.toString(), name, property.getValue(), isAboutPages));
             if (PAGING_OBJECT.matcher(name).matches()) {

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.nemesis.client.ResponseLog;
 import dev.ordeal.systems.http.HttpSession;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +22,9 @@ final class PageReader {
     /// So many equal pages in a row show that the server ignores the parameter.
     private static final int MAX_EQUAL_PAGES = 10;
 
+    /// All rows are kept in memory and in the history, so a list has the same limit as a single response.
+    private static final int MAX_BYTES = 16 << 20;
+
     /// What servers answer to a page beyond the end.
     private static final List<Integer> BEYOND_THE_END = List.of(400, 404, 416);
 
@@ -27,16 +32,23 @@ final class PageReader {
     private final Pages pages;
     private final OwnServices services;
     private final Function<Hop, Reply> fetch;
+    private final ResponseLog log;
 
     private final List<@Nullable Object> rows = new ArrayList<>();
     private final Set<@Nullable Object> earlierRows = new HashSet<>();
     private boolean hasRowTwice;
 
-    PageReader(HttpCall call, Pages pages, OwnServices services, Function<Hop, Reply> fetch) {
+    PageReader(
+            HttpCall call,
+            Pages pages,
+            OwnServices services,
+            Function<Hop, Reply> fetch,
+            ResponseLog log) {
         this.call = call;
         this.pages = pages;
         this.services = services;
         this.fetch = fetch;
+        this.log = log;
     }
 
     /// The result has all rows, and the kept values are those of the first page.
@@ -68,6 +80,7 @@ final class PageReader {
         Hop hop = start;
         Reply reply = first;
         int equalPages = 0;
+        long bytes = 0;
         for (int number = 1; ; number++) {
             List<?> page = rowsOf(reply).orElse(null);
             if (page == null) {
@@ -77,12 +90,21 @@ final class PageReader {
             }
             add(page);
             HttpSession.Response response = Objects.requireNonNull(reply.response());
+            bytes += response.body().getBytes(StandardCharsets.UTF_8).length;
+            if (bytes > MAX_BYTES) {
+                return reply.unknown(
+                        "the pages have more than %s MiB together: read fewer rows or fields"
+                                .formatted(MAX_BYTES >> 20));
+            }
             Reply ifLast = reply.naming(page.isEmpty() ? "" : call.nextPage(response, rows.size()));
             Hop next;
             try {
                 next = next(start, hop, response, page, number).orElse(null);
             } catch (IOException e) {
                 return reply.unknown("after page %s: %s".formatted(number, e.getMessage()));
+            }
+            if (next == null && number == 1 && !page.isEmpty()) {
+                return onlyPage(ifLast, response);
             }
             if (next == null || (page.isEmpty() && isSame(next, hop))) {
                 return ifLast;
@@ -117,6 +139,22 @@ final class PageReader {
             hop = next;
             reply = following;
         }
+    }
+
+    /// Many servers leave the cursor out of the last page, so a short list looks like one whose cursor is misspelt.
+    private Reply onlyPage(Reply page, HttpSession.Response response) {
+        if (!pages.more().isEmpty()
+                || !page.nextPage().isEmpty()
+                || NextPage.has(response, pages.place())) {
+            return page;
+        }
+        log.missedCursor(pages.place());
+        return NextPage.likelyCursor(response, call.reading().result(), pages)
+                .map(other ->
+                        page.unknown(
+                                "the response has no %s, but %s looks like a cursor: correct  pages, or write  pages: false"
+                                        .formatted(pages.place(), other)))
+                .orElse(page);
     }
 
     /// Some servers write an empty list as `null`.

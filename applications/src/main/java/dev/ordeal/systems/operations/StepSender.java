@@ -77,7 +77,7 @@ record StepSender(
                 () ->
                         pages == null
                                 ? fetch.apply(plain)
-                                : new PageReader(call, pages, services, fetch).read(plain);
+                                : new PageReader(call, pages, services, fetch, log).read(plain);
         return List.of(
                 polling == null
                         ? attempt.get()

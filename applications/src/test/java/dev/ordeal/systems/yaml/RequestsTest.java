@@ -420,6 +420,40 @@ final class RequestsTest {
     }
 
     @Test
+    void aCursorInAnotherPlaceMakesTheListUnknown() throws Exception {
+        String keys = "http: GET /, result: /rows, pages: {cursor: %s, param: after}";
+        for (String typed : List.of("meta.after", "after", "/after", "/meta/aftr")) {
+            assertUnknown(
+                    check(keys.formatted(typed), "200 {\"rows\":[1],\"meta\":{\"after\":\"b\"}}"),
+                    "/meta/after looks like a cursor");
+        }
+        assertUnknown(
+                check(keys.formatted("X-Cursor"), "200 {\"rows\":[1]}|X-Next-Cursor: b"),
+                "looks like a cursor");
+    }
+
+    @Test
+    void aShortListIsWholeAndSaysIfItHadNoCursor() throws Exception {
+        String keys = "http: GET /, result: /rows, pages: {cursor: /following, param: page}";
+
+        assertThat(check(keys, "200 {\"rows\":[1],\"page\":1}"))
+                .isEqualTo(Completion.saw(List.of(1)));
+        assertThat(responses.missingCursor()).isEqualTo("/following");
+
+        check(keys, "200 {\"rows\":[1],\"following\":null}");
+        assertThat(responses.missingCursor()).isEmpty();
+    }
+
+    @Test
+    void thePagesOfAListAreBoundedInBytes() throws Exception {
+        String page = "200 [\"" + "x".repeat(6 << 20) + "\"]";
+
+        assertUnknown(
+                check("http: GET /, pages: {offset: from}", page, page, page),
+                "more than 16 MiB together");
+    }
+
+    @Test
     void aReadIsRepeatedUntilItsJobHasFinished() throws Exception {
         String poll =
                 "{http: GET /job, until: {/state: done}, retry: 3, retry_interval: 1ms, refused: [200 failed], keep: {id: /id}}";

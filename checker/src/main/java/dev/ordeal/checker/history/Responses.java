@@ -18,13 +18,15 @@ import org.jspecify.annotations.Nullable;
 /// @param errorKind null if the operation has no error, or its client does not tell the kind
 /// @param retryAfterSeconds the `Retry-After` of the deciding response; 0 if it has none
 /// @param nextPage if the result is a list with further pages that were not read, the `pages` of a description that would read them; otherwise empty
+/// @param missingCursor the field or header that `pages` names, if the first page had rows and lacked it; otherwise empty
 @Internal
 public record Responses(
         int status,
         List<Response> all,
         @Nullable ErrorKind errorKind,
         int retryAfterSeconds,
-        String nextPage) {
+        String nextPage,
+        String missingCursor) {
     public static final Responses NONE = new Responses(0, List.of(), null, 0, "");
 
     /// The step of the requests of a log-in.
@@ -36,6 +38,7 @@ public record Responses(
     private static final String ALL = "responses";
     private static final String RETRY_AFTER = "retryAfter";
     private static final String NEXT_PAGE = "nextPage";
+    private static final String MISSING_CURSOR = "missingCursor";
 
     /// The keys of a line that have these facts.
     public static final Set<String> KEYS = Set.of(HTTP, ERROR_KIND);
@@ -49,6 +52,15 @@ public record Responses(
 
     public Responses {
         all = List.copyOf(all);
+    }
+
+    public Responses(
+            int status,
+            List<Response> all,
+            @Nullable ErrorKind errorKind,
+            int retryAfterSeconds,
+            String nextPage) {
+        this(status, all, errorKind, retryAfterSeconds, nextPage, "");
     }
 
     /// The status at which each step that was sent has ended, in the order of the steps. It leaves out log-ins and second copies.
@@ -71,7 +83,7 @@ public record Responses(
     }
 
     public Responses with(@Nullable ErrorKind kind) {
-        return new Responses(status, all, kind, retryAfterSeconds, nextPage);
+        return new Responses(status, all, kind, retryAfterSeconds, nextPage, missingCursor);
     }
 
     /// The fields for a line. The list of responses is left out if the status says it all.
@@ -93,6 +105,9 @@ public record Responses(
         if (!nextPage.isEmpty()) {
             http.put(NEXT_PAGE, nextPage);
         }
+        if (!missingCursor.isEmpty()) {
+            http.put(MISSING_CURSOR, missingCursor);
+        }
         fields.put(HTTP, http);
         return fields;
     }
@@ -113,7 +128,8 @@ public record Responses(
         }
         if (!(fields.get(HTTP) instanceof Map<?, ?> http)
                 || !(http.get(STATUS) instanceof Number status)
-                || !Set.of(STATUS, ALL, RETRY_AFTER, NEXT_PAGE).containsAll(http.keySet())) {
+                || !Set.of(STATUS, ALL, RETRY_AFTER, NEXT_PAGE, MISSING_CURSOR)
+                        .containsAll(http.keySet())) {
             return NONE.with(kind);
         }
         fields.remove(HTTP);
@@ -124,7 +140,8 @@ public record Responses(
                         : only(status.intValue()),
                 kind,
                 number(http, RETRY_AFTER),
-                http.get(NEXT_PAGE) instanceof String place ? place : "");
+                http.get(NEXT_PAGE) instanceof String place ? place : "",
+                http.get(MISSING_CURSOR) instanceof String cursor ? cursor : "");
     }
 
     private static Response response(Object fields) {

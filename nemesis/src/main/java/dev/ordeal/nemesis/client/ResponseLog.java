@@ -15,6 +15,7 @@ public final class ResponseLog {
     private int status;
     private int retryAfterSeconds;
     private String nextPage = "";
+    private String missingCursor = "";
     private @Nullable ErrorKind errorKind;
 
     /// Notes a request, on which the outcome now rests. Returns its number.
@@ -39,6 +40,10 @@ public final class ResponseLog {
         this.nextPage = nextPage;
     }
 
+    public synchronized void missedCursor(String place) {
+        missingCursor = place;
+    }
+
     public synchronized void failedWith(ErrorKind kind) {
         errorKind = kind;
     }
@@ -52,6 +57,7 @@ public final class ResponseLog {
                 all,
                 hasError ? Objects.requireNonNullElse(errorKind, ErrorKind.OTHER) : null,
                 retryAfterSeconds,
-                nextPage);
+                nextPage,
+                missingCursor);
     }
 }

@@ -54,9 +54,9 @@ public final class ErrorWarnings {
                 facts.workload().equals("operations"));
     }
 
-    /// The warning for each status, such as `HTTP 500`.
+    /// The warning for each status, such as `HTTP 500`, and [for each read][CursorWarnings] that never found its cursor.
     public Map<String, String> byStatus() {
-        Map<String, String> warnings = new TreeMap<>();
+        Map<String, String> warnings = new TreeMap<>(CursorWarnings.of(history));
         all.stream()
                 .filter(each ->
                         each.isError()
