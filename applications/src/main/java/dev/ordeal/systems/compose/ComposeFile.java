@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.systems.compose.ComposeService.Condition;
 import dev.ordeal.systems.image.ImageSource;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -340,5 +341,15 @@ public final class ComposeFile {
                 .reduce((one, other) -> one + "; " + other)
                 .map(keys ->
                         "virtual time does not honour these parts of the compose file: " + keys);
+    }
+
+    /// The TCP ports that have a fixed number on the engine's host.
+    public List<Integer> publishedPorts() {
+        return networkSettings().values().stream()
+                .flatMap(settings -> settings.published().keySet().stream())
+                .map(InetSocketAddress::getPort)
+                .distinct()
+                .sorted()
+                .toList();
     }
 }

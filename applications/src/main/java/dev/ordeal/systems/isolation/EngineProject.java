@@ -32,12 +32,14 @@ public final class EngineProject {
     ///
     /// @param directory that of the description
     /// @param programs as for [HostPorts#isolate]
+    /// @param keysWithCommands as for [UsersStack#refuseIfReachable]
     public record Request(
             List<Path> files,
             List<String> without,
             List<String> share,
             Path directory,
-            Map<String, String> programs) {}
+            Map<String, String> programs,
+            List<String> keysWithCommands) {}
 
     private final ProjectResources resources = ProjectResources.withNewName();
     private final Request request;
@@ -86,6 +88,12 @@ public final class EngineProject {
         return resources.name();
     }
 
+    /// With these, `docker compose` addresses this copy instead of the user's own.
+    public Map<String, String> variables() {
+        return Map.of(
+                "COMPOSE_PROJECT_NAME", name(), "COMPOSE_FILE", resources.composeFile().toString());
+    }
+
     /// Isolates the project and starts it. Call [#remove] afterwards, also if this fails.
     ///
     /// @param parser reads a text in YAML
@@ -104,6 +112,7 @@ public final class EngineProject {
         removeOrphans(notes);
 
         SharedResources shared = new SharedResources(request.share, request.directory);
+        UsersStack.refuseIfReachable(project, shared, request.keysWithCommands, request.programs);
         BindMounts mounts = new BindMounts(project, directory, shared);
         Isolation isolation = new Isolation(project, shared);
         isolation.rename(resources.labels());

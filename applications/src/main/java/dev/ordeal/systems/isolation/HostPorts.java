@@ -11,7 +11,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// Publishes the ports of a project at free ports of 127.0.0.1. A port stays as the compose file has it if a program calls it by its number,
 /// because that program would otherwise reach the user's own stack.
@@ -21,6 +23,7 @@ final class HostPorts {
             Pattern.compile("(?:localhost|127\\.0\\.0\\.1)\\W{1,4}(?:port=)?(\\d{2,5})\\b");
     private static final Pattern FROM_CONTAINER =
             Pattern.compile("(?:host\\.docker\\.internal|172\\.17\\.0\\.1):(\\d{2,5})\\b");
+    private static final Pattern RANGE = Pattern.compile("([1-9]\\d{0,4})(?:-(\\d{1,5}))?");
 
     private HostPorts() {}
 
@@ -56,6 +59,23 @@ final class HostPorts {
         }
     }
 
+    /// The published ports of a project at which something listens already.
+    static IntStream taken(ProjectModel project) {
+        return project.services().values().stream()
+                .flatMap(service -> service.path("ports").valueStream())
+                .map(entry -> RANGE.matcher(Published.of(entry).onHost))
+                .filter(Matcher::matches)
+                .flatMapToInt(range ->
+                        IntStream.rangeClosed(
+                                Integer.parseInt(range.group(1)),
+                                Integer.parseInt(range.group(range.group(2) == null ? 1 : 2))))
+                .filter(HostPorts::isTaken);
+    }
+
+    private static boolean isTaken(int port) {
+        return new Address("127.0.0.1", port).accepts(CONNECT_TIMEOUT);
+    }
+
     /// @param onHost empty if Docker chooses it
     /// @param inContainer with its protocol
     private record Published(String onHost, String inContainer) {
@@ -71,7 +91,7 @@ final class HostPorts {
     }
 
     private static void requireFree(String port, String caller) {
-        if (!new Address("127.0.0.1", Integer.parseInt(port)).accepts(CONNECT_TIMEOUT)) {
+        if (!isTaken(Integer.parseInt(port))) {
             return;
         }
         throw new InvalidSystemException(

@@ -29,6 +29,7 @@ class AttachedSystem extends YamlSystem implements Attached {
     private static final Duration TO_LISTEN = Duration.ofSeconds(30);
 
     private final ForeignNodes nodes;
+    private final UserCommands commands;
     private final Map<NodeId, State> done = new ConcurrentHashMap<>();
     private final Set<NodeId> accepted = ConcurrentHashMap.newKeySet();
     private final Map<NodeId, String> startedAt = new ConcurrentHashMap<>();
@@ -37,6 +38,7 @@ class AttachedSystem extends YamlSystem implements Attached {
     AttachedSystem(Description description, ForeignNodes nodes) {
         super(description);
         this.nodes = nodes;
+        commands = description.commands;
     }
 
     @Override
@@ -53,6 +55,7 @@ class AttachedSystem extends YamlSystem implements Attached {
     public void begin(Consumer<String> notes) throws IOException {
         began = Instant.now();
         nodes.begin(notes);
+        commands.export(nodes.hostVariables());
         if (!nodes.has("state")) {
             findDown(TO_LISTEN);
         }

@@ -43,6 +43,9 @@ final class ComposedNodes extends ForeignNodes {
     /// Null before the run.
     private volatile @Nullable EngineProject project;
 
+    /// Null until it is needed, since the engine accepts projects that we cannot read.
+    private volatile @Nullable ComposeFile file;
+
     ComposedNodes(ComposeSection compose, Path description, Path here, List<Port> ports) {
         super(here);
         this.section = compose;
@@ -73,9 +76,16 @@ final class ComposedNodes extends ForeignNodes {
                                 section.without(),
                                 section.share(),
                                 here,
-                                HostPrograms.of(description)));
+                                HostPrograms.of(description),
+                                HostPrograms.keysWithCommands(description)));
         project = started;
         started.start(ComposedNodes::parse, notes);
+    }
+
+    @Override
+    Map<String, String> hostVariables() {
+        EngineProject started = project;
+        return started == null ? Map.of() : started.variables();
     }
 
     private static ObjectNode parse(String yaml) {
@@ -163,7 +173,12 @@ final class ComposedNodes extends ForeignNodes {
     }
 
     ComposeFile readFile() {
-        return ComposedServices.read(files, section.without());
+        ComposeFile known = file;
+        if (known == null) {
+            known = ComposedServices.read(files, section.without());
+            file = known;
+        }
+        return known;
     }
 
     /// A port of any service. Asking Docker may take longer than an operation, so the last answer counts while something listens there.

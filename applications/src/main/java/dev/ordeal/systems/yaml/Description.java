@@ -155,6 +155,18 @@ final class Description {
         all.nothingElse();
     }
 
+    /// The ports of this machine at which the user's own copy of the compose project would listen; null without such a project.
+    @Nullable List<Integer> publishedPorts() {
+        try {
+            if (attached instanceof ComposedNodes containers) {
+                return containers.readFile().publishedPorts();
+            }
+            return composed == null ? null : composed.file.publishedPorts();
+        } catch (InvalidSystemException onlyForTheEngine) {
+            return List.of();
+        }
+    }
+
     /// The default name is that of the directory, as for a compose project.
     private static String nameOf(Path directory) {
         String name =

@@ -44,6 +44,11 @@ abstract class ForeignNodes {
 
     void end() throws IOException {}
 
+    /// What the user's programs on this machine need in their environment to reach these nodes.
+    Map<String, String> hostVariables() {
+        return Map.of();
+    }
+
     /// Whether [#begin] creates the nodes, and [#end] removes them.
     boolean areTemporary() {
         return false;

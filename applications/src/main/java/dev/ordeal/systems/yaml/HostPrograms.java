@@ -19,6 +19,28 @@ final class HostPrograms {
 
     private HostPrograms() {}
 
+    /// The keys that start a program on this machine while the project runs.
+    static List<String> keysWithCommands(Path description) {
+        JsonNode root = YamlJson.of(new YamlFile(description).root(), problem -> {});
+        return KEYS.stream()
+                .filter(root::has)
+                .filter(key ->
+                        switch (key) {
+                            case "client", "tests" -> true;
+                            case "checks" ->
+                                    false; // They get only the history, and are isolated when they
+                                           // run.
+                            default -> hasCommand(root.path(key));
+                        })
+                .toList();
+    }
+
+    /// A command is a list of words, whereas a URL is a text.
+    private static boolean hasCommand(JsonNode value) {
+        return value.path(0).isValueNode()
+                || value.valueStream().anyMatch(HostPrograms::hasCommand);
+    }
+
     /// The text of each such key, and of each file that it names, by a name for messages.
     static Map<String, String> of(Path description) throws IOException {
         JsonNode root = YamlJson.of(new YamlFile(description).root(), problem -> {});

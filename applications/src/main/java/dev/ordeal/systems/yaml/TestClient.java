@@ -53,7 +53,7 @@ record TestClient(Tests tests, UserCommands commands, Placement node) implements
                                 value));
         tests.environment.forEach((name, template) -> environment.put(name, template.fill(seen)));
         Shell shell = commands.clientShell();
-        Shell.Job job = new Shell.Job(command, environment, commands.here);
+        Shell.Job job = new Shell.Job(command, commands.withExported(environment), commands.here);
         return completion(
                 operation,
                 value,

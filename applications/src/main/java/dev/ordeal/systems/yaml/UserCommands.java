@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.system.Shells;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,7 @@ final class UserCommands {
     final Path here;
     final Settings settings;
     private volatile @Nullable Shells shells;
+    private volatile Map<String, String> exported = Map.of();
 
     UserCommands(Path here, Settings settings) {
         this.settings = settings;
@@ -26,6 +28,17 @@ final class UserCommands {
 
     void runIn(Shells cluster) {
         shells = cluster;
+    }
+
+    /// Gives these variables to all commands outside containers.
+    void export(Map<String, String> variables) {
+        exported = variables;
+    }
+
+    Map<String, String> withExported(Map<String, String> environment) {
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.putAll(exported);
+        return variables;
     }
 
     /// The addresses and directories of a node for commands.
@@ -39,7 +52,7 @@ final class UserCommands {
     Shell.Exit onNode(NodeId node, List<String> command, Duration limit) throws IOException {
         Shells cluster = shells;
         Shell shell = cluster == null ? LocalShell.PLAIN : cluster.shell(node);
-        return shell.run(new Shell.Job(command, Map.of(), here), limit);
+        return shell.run(new Shell.Job(command, exported, here), limit);
     }
 
     Shell.Exit inContainer(NodeId node, List<String> command, Duration limit) throws IOException {
@@ -50,7 +63,7 @@ final class UserCommands {
 
     Shell.Exit asClient(List<String> command, Map<String, String> environment, Duration limit)
             throws IOException {
-        return clientShell().run(new Shell.Job(command, environment, here), limit);
+        return clientShell().run(new Shell.Job(command, withExported(environment), here), limit);
     }
 
     Shell clientShell() {

@@ -315,7 +315,9 @@ class YamlSystem extends DescribedSystem
 
     @Override
     public List<CheckProgram> checkPrograms() {
-        return List.copyOf(description.checks.programs);
+        return description.checks.programs.stream()
+                .map(program -> program.withStackPorts(description.publishedPorts()))
+                .toList();
     }
 
     @Override
@@ -436,7 +438,7 @@ class YamlSystem extends DescribedSystem
                     ProgramWithStreams.isNeeded() && description.inherit != null
                             ? Variables.of(
                                     this, System.getenv(), description.load.client.getFirst())
-                            : System.getenv();
+                            : description.commands.withExported(System.getenv());
             program = new ClientProgram(description.load.client, description.here, log, variables);
         }
         return program;

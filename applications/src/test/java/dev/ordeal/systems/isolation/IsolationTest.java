@@ -236,4 +236,42 @@ final class IsolationTest {
         assertThatThrownBy(() -> isolate(project(json))).hasMessageContaining("1 GiB");
         assertThat(isolate(project(json), "./data").copied()).isEmpty();
     }
+
+    private void refuseIfReachable(
+            String service, List<String> keys, String program, String... share) throws IOException {
+        SharedResources shared = new SharedResources(List.of(share), directory);
+        UsersStack.refuseIfReachable(
+                project("{services: {db: {%s}}}".formatted(service)),
+                shared,
+                keys,
+                Map.of("test.sh", program));
+        shared.throwIfRefused();
+    }
+
+    @Test
+    void noProgramRunsBesideAStackThatHasAPortOfTheProject() throws IOException {
+        try (ServerSocket users = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
+            String service = "ports: ['127.0.0.1:%s:80', '81']".formatted(users.getLocalPort());
+
+            assertThatThrownBy(() -> refuseIfReachable(service, List.of("tests"), ""))
+                    .hasMessageContaining("share: [localhost]");
+            refuseIfReachable(service, List.of("tests"), "", "localhost");
+            refuseIfReachable(service, List.of(), "");
+        }
+    }
+
+    @Test
+    void noProgramEntersAContainerOfTheUserByItsName() throws IOException {
+        String service = "container_name: 'db'";
+        for (String program :
+                List.of(
+                        "docker exec -i db psql",
+                        "run(['docker', 'compose', '-p', 'shop'])",
+                        "docker-compose -f a.yml -p shop exec db psql")) {
+            assertThatThrownBy(() -> refuseIfReachable(service, List.of(), program))
+                    .hasMessageContaining("test.sh names a container or project");
+        }
+        refuseIfReachable(service, List.of(), "docker compose exec db psql -p 5432");
+        refuseIfReachable(service, List.of(), "docker compose -p $COMPOSE_PROJECT_NAME ps");
+    }
 }

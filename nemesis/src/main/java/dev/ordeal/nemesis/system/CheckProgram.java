@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
 /// @param folder in which it runs
 /// @param oldForm null if no client program gives the answers
 /// @param waits whether what it reports may only be late; null if the description does not say
+/// @param stackPorts the published ports of the tested compose project, where the user's own copy may listen; null without such a project
 public record CheckProgram(
         String name,
         List<String> command,
         Path folder,
         @Nullable OldForm oldForm,
-        @Nullable Boolean waits) {
+        @Nullable Boolean waits,
+        @Nullable List<Integer> stackPorts) {
     /// Up to release e6e91d45, the history had each object that a client program answered as a text with its JSON. A check that crashes
     /// may have been written for that form.
     ///
@@ -37,7 +39,20 @@ public record CheckProgram(
         this(name, command, folder, oldForm, null);
     }
 
+    public CheckProgram(
+            String name,
+            List<String> command,
+            Path folder,
+            @Nullable OldForm oldForm,
+            @Nullable Boolean waits) {
+        this(name, command, folder, oldForm, waits, null);
+    }
+
     public CheckProgram {
         command = List.copyOf(command);
+    }
+
+    public CheckProgram withStackPorts(@Nullable List<Integer> ports) {
+        return new CheckProgram(name, command, folder, oldForm, waits, ports);
     }
 }

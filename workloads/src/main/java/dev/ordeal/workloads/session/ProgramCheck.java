@@ -66,6 +66,7 @@ record ProgramCheck(CheckProgram program, Path history, ProgramWait time) implem
         ProcessBuilder builder = new ProcessBuilder(command).directory(program.folder().toFile());
         builder.command().add(file.toAbsolutePath().toString());
         builder.redirectInput(new File("/dev/null"));
+        CheckIsolation.apply(program, builder);
         try (ChildProcesses children = ChildProcesses.open()) {
             Process process = children.start(builder);
             Drained output = new Drained(process.getInputStream());

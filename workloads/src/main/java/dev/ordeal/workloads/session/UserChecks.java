@@ -56,7 +56,8 @@ public record UserChecks(
             String folder,
             String mark,
             CheckProgram.@Nullable OldForm oldForm,
-            @Nullable Boolean waits) {
+            @Nullable Boolean waits,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Integer> stackPorts) {
         static Stored of(CheckProgram program) {
             String folder = program.folder().toString();
             String mark = UserMark.of(text(program.name(), program.command(), folder));
@@ -66,7 +67,8 @@ public record UserChecks(
                     folder,
                     mark,
                     program.oldForm(),
-                    program.waits());
+                    program.waits(),
+                    program.stackPorts());
         }
 
         private static byte[] text(String name, List<String> command, String folder) {
@@ -79,7 +81,8 @@ public record UserChecks(
         private Check check(Path history, UserChecks all) {
             if (UserMark.of(text(name, command, folder)).equals(mark)) {
                 CheckProgram program =
-                        new CheckProgram(name, command, Path.of(folder), oldForm, waits);
+                        new CheckProgram(
+                                name, command, Path.of(folder), oldForm, waits, stackPorts);
                 return new ProgramCheck(
                         program,
                         history,

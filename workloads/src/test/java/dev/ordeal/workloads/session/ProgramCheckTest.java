@@ -21,6 +21,8 @@ import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.results.record.RunDirectory;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -378,5 +380,30 @@ final class ProgramCheckTest {
                         {"type":"invoke","f":"buy","value":{"n":1}}
                         {"type":"ok","f":"buy","value":["{\\"piece\\":7}","8"]}
                         """);
+    }
+
+    @Test
+    void aCheckDoesNotReachTheUsersOwnStack() throws IOException {
+        try (ServerSocket stack = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
+            int port = stack.getLocalPort();
+            CheckProgram program =
+                    program(
+                            "bash -c ': < /dev/tcp/127.0.0.1/%s' && echo connected"
+                                    .formatted(port));
+            assertThat(judged(withoutPatience(program), LONG)).isInstanceOf(Verdict.Valid.class);
+
+            store(List.of(program.withStackPorts(List.of(port))));
+
+            assertThat(judged(UserChecks.of(run).getFirst(), LONG))
+                    .isInstanceOf(Verdict.Undecided.class);
+        }
+        assertThat(
+                        judged(
+                                        withoutPatience(
+                                                program("echo $COMPOSE_PROJECT_NAME")
+                                                        .withStackPorts(List.of())),
+                                        LONG)
+                                .sentence())
+                .endsWith("ordeal-check");
     }
 }
