@@ -29,7 +29,7 @@ final class HostPrograms {
                             case "client", "tests" -> true;
                             case "checks" ->
                                     false; // They get only the history, and are isolated when they
-                                           // run.
+                            // run.
                             default -> hasCommand(root.path(key));
                         })
                 .toList();

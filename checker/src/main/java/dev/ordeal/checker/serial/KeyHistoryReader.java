@@ -39,6 +39,7 @@ final class KeyHistoryReader {
 
     private final SerialCheck check;
     private final History history;
+    private final SharedTrees trees;
     private final Map<String, String> routesByRead;
     private final Map<String, List<Operation>> operationsByKey;
 
@@ -47,9 +48,10 @@ final class KeyHistoryReader {
 
     private final Map<String, Draft> drafts = new LinkedHashMap<>();
 
-    KeyHistoryReader(SerialCheck check, History history) {
+    KeyHistoryReader(SerialCheck check, History history, SharedTrees trees) {
         this.check = check;
         this.history = history;
+        this.trees = trees;
         routesByRead =
                 check.stubs().stream()
                         .collect(Collectors.toMap(SerialCheck::readOfStub, route -> route));
@@ -90,11 +92,11 @@ final class KeyHistoryReader {
     }
 
     /// JSON-RPC and similar protocols answer a failed request with the status 200.
-    private static boolean reportsError(Operation operation) {
+    private boolean reportsError(Operation operation) {
         if (!(operation.result() instanceof Result.Value(Map<?, ?> body))) {
             return false;
         }
-        JsonNode json = JSON.valueToTree(body);
+        JsonNode json = trees.of(body);
         return Stream.of(json.path("error"), json.path("errors"))
                         .anyMatch(error ->
                                 error.isTextual() ? !error.asText().isEmpty() : !error.isEmpty())
@@ -206,7 +208,7 @@ final class KeyHistoryReader {
                     if (read.outcome() == Outcome.OK
                             && read.result() instanceof Result.Value(Object value)
                             && value != null) {
-                        results.put(read.f(), JSON.valueToTree(value));
+                        results.put(read.f(), trees.of(value));
                     } else {
                         statuses.put(read.f(), sent(read, first.key()).answerText());
                     }

@@ -19,6 +19,7 @@ public final class SerialHistory {
     private final SerialCheck check;
     private final List<KeyHistory> episodes;
     private final Set<String> keys;
+    private final SharedTrees trees = new SharedTrees();
     private final Map<List<Actor>, List<KeyHistory>> references;
 
     /// What a request does when it runs alone.
@@ -31,7 +32,7 @@ public final class SerialHistory {
 
     public SerialHistory(SerialCheck check, History history) {
         this.check = check;
-        episodes = new KeyHistoryReader(check, history).read();
+        episodes = new KeyHistoryReader(check, history, trees).read();
         keys = episodes.stream().map(KeyHistory::key).collect(Collectors.toSet());
         references = grouped(Set.of(Purpose.REFERENCE), KeyHistory::actors);
     }
@@ -83,7 +84,8 @@ public final class SerialHistory {
                 Stream.concat(serial.values().stream().flatMap(List::stream), tested.stream())
                         .toList(),
                 keys,
-                check.ignored());
+                check.ignored(),
+                trees);
     }
 
     /// The effect of the last request of the reference with this key. The history needs the references without that request, too.

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -21,15 +22,29 @@ final class StateReader {
 
     private final Set<String> allKeys;
     private final List<String> ignored;
+    private final SharedTrees trees;
 
     /// The names of members that at least two episodes have. Any other name is taken for an id.
     private final Set<String> sharedNames = new HashSet<>();
 
+    /// The keys for which the names in a part that mentions no key have been collected. After two, all of them are shared.
+    private final IdentityHashMap<JsonNode, Set<String>> collectedFor = new IdentityHashMap<>();
+
+    /// What the parts that mention no key add to a state, by noise and path.
+    private final Map<Noise, Map<String, IdentityHashMap<JsonNode, Part>>> parts = new HashMap<>();
+
+    private record Part(String text, Map<Field, List<String>> values) {}
+
     /// @param allKeys those of the whole history
     /// @param ignored the fields that the user has excluded
-    StateReader(List<KeyHistory> episodes, Set<String> allKeys, List<String> ignored) {
+    StateReader(
+            List<KeyHistory> episodes,
+            Set<String> allKeys,
+            List<String> ignored,
+            SharedTrees trees) {
         this.allKeys = allKeys;
         this.ignored = ignored;
+        this.trees = trees;
         Map<String, String> firstKeys = new HashMap<>();
         for (KeyHistory episode : episodes) {
             for (KeyHistory.Reads round : episode.rounds()) {
@@ -39,6 +54,12 @@ final class StateReader {
     }
 
     private void addNames(JsonNode json, String key, Map<String, String> firstKeys) {
+        if (!trees.namesKey(json)) {
+            Set<String> keys = collectedFor.computeIfAbsent(json, first -> new HashSet<>());
+            if (keys.size() == 2 || !keys.add(key)) {
+                return;
+            }
+        }
         for (var member : ownMembers(json, key)) {
             String common = SerialKeys.renamed(member.getKey(), key, SerialKeys.COMMON_KEY);
             if (!firstKeys.computeIfAbsent(common, first -> key).equals(key)) {
@@ -63,7 +84,9 @@ final class StateReader {
 
     private List<JsonNode> ownElements(JsonNode list, String key) {
         return list.valueStream()
-                .filter(row -> !SerialKeys.isOfOtherKey(row.toString(), key, allKeys))
+                .filter(row ->
+                        !trees.namesKey(row)
+                                || !SerialKeys.isOfOtherKey(row.toString(), key, allKeys))
                 .toList();
     }
 
@@ -91,14 +114,33 @@ final class StateReader {
             if (json.isNull() || isIgnored(path)) {
                 return "";
             }
-            if (json.isObject()) {
-                return addMembers(path, json);
-            }
-            if (json.isArray()) {
-                return addElements(path, json);
+            if (json.isContainerNode()) {
+                return trees.namesKey(json) ? addChildren(path, json) : addPart(path, json);
             }
             Field field = new Field(path, Aspect.VALUE);
             return put(field, noise.hasRandomValue(field) ? ANY_VALUE : common(text(json)));
+        }
+
+        private String addChildren(String path, JsonNode json) {
+            return json.isObject() ? addMembers(path, json) : addElements(path, json);
+        }
+
+        private String addPart(String path, JsonNode json) {
+            var atPath =
+                    parts.computeIfAbsent(noise, first -> new HashMap<>())
+                            .computeIfAbsent(path, first -> new IdentityHashMap<>());
+            Part part =
+                    atPath.computeIfAbsent(
+                            json,
+                            first -> {
+                                Walk inside = new Walk(key, noise);
+                                String text = inside.addChildren(path, json);
+                                inside.values.values().forEach(Collections::sort);
+                                return new Part(text, inside.values);
+                            });
+            part.values.forEach((field, texts) ->
+                    values.computeIfAbsent(field, first -> new ArrayList<>()).addAll(texts));
+            return part.text;
         }
 
         private String addMembers(String path, JsonNode object) {
