@@ -18,7 +18,7 @@ final class HelpCommand extends OrdealCommand {
     @Option(
             names = "--all",
             description =
-                    "Include the commands and options for Ordeal's own Raft service and benchmarks.")
+                    "Include the rarely needed commands and options, and those for Ordeal's own Raft service and benchmarks.")
     private boolean showAll;
 
     @Override

@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /// Arranges commands and long lists of options under headings. Picocli's argument groups would also change the parsing, and cannot span
 /// mixins.
 enum HelpLayout {
-    /// Leaves out what concerns only our own service and benchmarks.
+    /// Leaves out what is rarely needed, and what concerns only our own service and benchmarks.
     DEFAULT,
     COMPLETE;
 
@@ -38,7 +38,7 @@ enum HelpLayout {
                     new Group("Get started", "init try doctor systems cache"),
                     new Group("Find bugs", "run explore check nightly"),
                     new Group("Work on a bug", "replay shrink keep retest bisect"),
-                    new Group("Inspect results", "results serve timing export verify merge"));
+                    new Group("Inspect results", "results serve merge"));
 
     private static final List<Group> RUN_OPTIONS =
             List.of(
@@ -53,6 +53,15 @@ enum HelpLayout {
                     new Group(
                             "Checks and output",
                             "--allow --ignore --stop-on-violation --json --verbose --results --keep --private --help"));
+
+    private static final Group RARE_COMMANDS =
+            new Group(
+                    "Commands for other tools, proofs and plugins",
+                    "timing export verify classpath");
+    private static final Group RARE_IN_SEARCH =
+            new Group(
+                    "Options for the load and for Spark",
+                    "--time --clients --rate --keys --timeout --master");
 
     void applyTo(CommandLine ordeal) {
         ordeal.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, this::commands);
@@ -105,7 +114,16 @@ enum HelpLayout {
                         take(options, internal),
                         table,
                         " " + help.commandSpec().name());
+        String rare =
+                help.commandSpec().name().equals("explore")
+                        ? internalSection(
+                                RARE_IN_SEARCH.heading,
+                                take(options, RARE_IN_SEARCH.names),
+                                table,
+                                " explore")
+                        : "";
         return sections(options, groups, groups.isEmpty() ? "Options" : "Other options", table)
+                + rare
                 + last;
     }
 
@@ -127,6 +145,12 @@ enum HelpLayout {
                         take(commands, internal),
                         help::commandList,
                         "");
+        String rare =
+                internalSection(
+                        RARE_COMMANDS.heading,
+                        take(commands, RARE_COMMANDS.names),
+                        help::commandList,
+                        "");
         List<String> order = new ArrayList<>(commands.keySet());
         List<Group> groups =
                 COMMANDS.stream()
@@ -137,6 +161,7 @@ enum HelpLayout {
                         groups,
                         "Other commands",
                         help::commandList)
+                + rare
                 + last;
     }
 

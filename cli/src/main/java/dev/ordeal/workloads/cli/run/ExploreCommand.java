@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Example:",
-            "  ordeal explore register --system ordeal.yaml --budget 10m",
+            "  ordeal explore --budget 10m",
             "",
             "Ctrl-C or SIGTERM stops the search, and --resume continues it."
         })
@@ -72,10 +72,11 @@ public final class ExploreCommand extends OrdealCommand {
 
     @Parameters(
             paramLabel = "WORKLOAD",
+            arity = "0..1",
             completionCandidates = Choices.Workloads.class,
             description =
-                    "The workload, such as register or operations. ordeal run --help lists them.")
-    private String workload;
+                    "The workload, such as register or operations. ordeal run --help lists them. Default: operations, or else the first workload of the system.")
+    private @Nullable String workload;
 
     @Option(
             names = "--budget",
@@ -269,6 +270,9 @@ public final class ExploreCommand extends OrdealCommand {
     }
 
     private List<String> typed(Set<String> leftOut) {
-        return TypedOptions.after(List.of("explore", workload), commandLine(), leftOut::contains);
+        return TypedOptions.after(
+                workload == null ? List.of("explore") : List.of("explore", workload),
+                commandLine(),
+                leftOut::contains);
     }
 }

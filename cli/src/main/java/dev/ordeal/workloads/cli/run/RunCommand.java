@@ -111,8 +111,8 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "NAME",
             completionCandidates = Choices.SystemNames.class,
             description =
-                    "The system to test: your ordeal.yaml (see ordeal init), or a name from ordeal systems. Default: ${DEFAULT-VALUE}, the built-in Raft service.")
-    private String system = RunSpec.DEFAULT_SYSTEM;
+                    "The system to test: your ordeal.yaml (see ordeal init), or a name from ordeal systems. Default: ./ordeal.yaml for the workloads operations and tests, otherwise ordeal-raft, the built-in Raft service.")
+    private @Nullable String system;
 
     @Option(
             names = "--version",
@@ -420,7 +420,8 @@ public final class RunCommand extends OrdealCommand {
                 mode != null && reads != null, "--reads %s is a mode: leave out --mode", reads);
         // The default way of reading is not a mode.
         String chosen = reads == null || reads.equals("linearizable") ? mode : reads + "-reads";
-        String inVersion = version == null ? system : system + Systems.VERSION + version;
+        String named = system == null ? SystemDefault.forWorkload(workload) : system;
+        String inVersion = version == null ? named : named + Systems.VERSION + version;
         String systemName = chosen == null ? inVersion : inVersion + Systems.MODE + chosen;
         TestedSystem tested = Choices.system(systemName);
         new Choices.PlantedBugs().require("bug", bug);

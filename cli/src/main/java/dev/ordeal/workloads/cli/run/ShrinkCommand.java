@@ -106,16 +106,26 @@ public final class ShrinkCommand extends OrdealCommand {
     private @Nullable String bug;
 
     @Option(
-            names = "--runs",
+            names = "--tries",
             paramLabel = "N",
             description = "The maximum number of runs. Default: ${DEFAULT-VALUE}.")
     private int runs = 5000;
 
     @Option(
-            names = "--within",
+            names = "--budget",
             paramLabel = "DURATION",
             description = "The time limit. Default: 2m for --cluster sim, otherwise 10m.")
     private @Nullable Duration within;
+
+    @Option(names = "--runs", hidden = true)
+    void setTriesByOldName(int count) {
+        runs = count;
+    }
+
+    @Option(names = "--within", hidden = true)
+    void setBudgetByOldName(Duration limit) {
+        within = limit;
+    }
 
     @Mixin private RuleOptions rules;
     @Mixin private ResultsOption results;
@@ -148,7 +158,7 @@ public final class ShrinkCommand extends OrdealCommand {
             shrunk = shrink(scenario, limit, best);
         } catch (CancellationException e) {
             out().println(
-                            "stopped before the whole plan was repeated, so nothing was shrunk: give it more time with --within");
+                            "stopped before the whole plan was repeated, so nothing was shrunk: give it more time with --budget");
             return ExitCode.UNDECIDED.number();
         }
         if (shrunk.isPresent()) {
@@ -197,7 +207,7 @@ public final class ShrinkCommand extends OrdealCommand {
         if ((plan == null) == (seed == null)) {
             throw new WrongArgument("name either a run (or its plan.json), or --seed N");
         }
-        WrongArgument.when(runs < 1, "--runs must be 1 or more, not %s", runs);
+        WrongArgument.when(runs < 1, "--tries must be 1 or more, not %s", runs);
         if (plan != null) {
             return Plans.given(plan, plugins);
         }

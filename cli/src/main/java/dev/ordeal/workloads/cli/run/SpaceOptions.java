@@ -31,8 +31,8 @@ final class SpaceOptions {
             paramLabel = "NAME",
             completionCandidates = Choices.SystemNames.class,
             description =
-                    "The system to test: your ordeal.yaml, or a name from ordeal systems. Default: ${DEFAULT-VALUE}.")
-    private String system = RunSpec.DEFAULT_SYSTEM;
+                    "The system to test: your ordeal.yaml, or a name from ordeal systems. Default: ./ordeal.yaml, or ordeal-raft if you name a built-in workload.")
+    private @Nullable String system;
 
     @Option(names = "--version", paramLabel = "VERSION", description = "The version of the system.")
     private @Nullable String version;
@@ -114,15 +114,24 @@ final class SpaceOptions {
     @Option(names = "--cluster", hidden = true)
     private String cluster = ClusterKind.VIRTUAL.toString();
 
+    private String system(@Nullable String workload) {
+        return system == null ? SystemDefault.forWorkload(workload) : system;
+    }
+
+    private String workload(@Nullable String typed) {
+        return typed == null ? SystemDefault.workloadOf(Choices.system(system(null))) : typed;
+    }
+
     /// @throws WrongArgument if an option is wrong
-    Space space(String workload, long seed, SystemOptions systemOptions, RuleOptions rules) {
+    Space space(
+            @Nullable String workload, long seed, SystemOptions systemOptions, RuleOptions rules) {
         ClusterKind kind = Clusters.kind(cluster, ClusterKind.values());
         WrongArgument.when(
                 !kind.hasDiskKinds(),
                 "explore needs --cluster virtual; on %s, search with run --seeds",
                 cluster);
         String name =
-                system
+                system(workload)
                         + (version == null ? "" : Systems.VERSION + version)
                         + (mode == null ? "" : Systems.MODE + mode);
         TestedSystem tested = WrongArgument.ifRefused(() -> kind.running(Choices.system(name)));
@@ -131,7 +140,7 @@ final class SpaceOptions {
         return WrongArgument.ifRefused(() -> {
             RunSpec calm =
                     new RunSpec(
-                            Choices.workload(workload),
+                            Choices.workload(workload(workload)),
                             name,
                             List.of(),
                             given(time, Duration.ofSeconds(1), Space.Part.TIME, fixed),

@@ -26,7 +26,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,7 +63,7 @@ public final class TryCommand extends OrdealCommand {
             names = "--system",
             paramLabel = "FILE",
             description = "The ordeal.yaml to try. Default: ${DEFAULT-VALUE}.")
-    private String system = "ordeal.yaml";
+    private String system = SystemDefault.DESCRIPTION;
 
     @Option(
             names = "--cluster",
@@ -136,13 +135,7 @@ public final class TryCommand extends OrdealCommand {
     }
 
     private RunSpec spec(TestedSystem tested) {
-        Set<String> claimed = tested.claims().levels().keySet();
-        String name =
-                Objects.requireNonNullElse(
-                        workload,
-                        claimed.contains(OwnLoad.OPERATIONS)
-                                ? OwnLoad.OPERATIONS
-                                : claimed.iterator().next());
+        String name = Objects.requireNonNullElse(workload, SystemDefault.workloadOf(tested));
         ClusterKind kind =
                 cluster.equals(Clusters.AUTO)
                         ? RunCommand.defaultCluster(tested)
