@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordeal.NewJvm;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.virtual.kernel.Requirements;
 import dev.ordeal.workloads.cli.Main;
@@ -12,6 +13,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -190,5 +193,24 @@ final class ExploreIT {
 
         assertThat(out.toString())
                 .containsPattern("a try without a record +2 +\\d+\\.\\d\\d +\\d+ %");
+    }
+
+    @Test
+    void aBareSearchKeepsTheDescriptionThatItReadFirst() throws Exception {
+        Path description =
+                ExploredStore.in(
+                        directory,
+                        CORRECT + "\nchecks: {typo: [sh, -c, \"echo 'nodes: [' > ordeal.yaml\"]}");
+
+        Process search =
+                NewJvm.start(
+                        directory,
+                        Map.of(),
+                        List.of("explore --rate 20 --seed 1 --tries 14".split(" ")));
+
+        assertThat(NewJvm.outputOf(search))
+                .contains("VALID: no violation in 14 tries")
+                .endsWith("exit code 0");
+        assertThat(description).hasContent("nodes: [");
     }
 }
