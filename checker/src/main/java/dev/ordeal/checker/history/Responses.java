@@ -38,7 +38,7 @@ public record Responses(
     private static final String ALL = "responses";
     private static final String RETRY_AFTER = "retryAfter";
     private static final String NEXT_PAGE = "nextPage";
-    private static final String MISSING_CURSOR = "missingCursor";
+    public static final String MISSING_CURSOR = "missingCursor";
 
     /// The keys of a line that have these facts.
     public static final Set<String> KEYS = Set.of(HTTP, ERROR_KIND);

@@ -82,6 +82,10 @@ public record ReplayComparison(RunDirectory recorded, RunDirectory replayed) {
         if (replayed instanceof ObjectNode line) {
             Responses.KEYS.stream().filter(key -> !recorded.has(key)).forEach(line::remove);
         }
+        if (replayed.path("http") instanceof ObjectNode http
+                && !recorded.path("http").has(Responses.MISSING_CURSOR)) {
+            http.remove(Responses.MISSING_CURSOR);
+        }
         return replayed;
     }
 
