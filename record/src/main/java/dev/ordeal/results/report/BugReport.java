@@ -35,9 +35,11 @@ final class BugReport {
                                         MAX_TITLE)));
         report.addResult();
         report.addCause();
+        // This must not reach the script, whose quotes it could change.
+        report.paragraphs.replaceAll(Secrets.KNOWN::withoutKnownValues);
         report.addRequests();
         report.addVersions(facts, directory);
-        return Secrets.KNOWN.withoutKnownValues(String.join("\n\n", report.paragraphs)) + "\n";
+        return String.join("\n\n", report.paragraphs) + "\n";
     }
 
     /// Secrets are masked first, because an escape within one would hide it.
@@ -53,10 +55,10 @@ final class BugReport {
         return texts.stream().map(Secrets.KNOWN::masked).toList();
     }
 
-    private void addBlock(String heading, String language, List<String> lines) {
+    private void addBlock(String heading, List<String> lines) {
         if (!lines.isEmpty()) {
             paragraphs.add(heading);
-            paragraphs.add(Markdown.block(language, masked(lines)));
+            paragraphs.add(Markdown.block("", masked(lines)));
         }
     }
 
@@ -111,7 +113,7 @@ final class BugReport {
                         .map(ServiceCall::request)
                         .distinct()
                         .toList();
-        addBlock("The check sent:", "", reads);
+        addBlock("The check sent:", reads);
     }
 
     private void addCause() {
@@ -135,21 +137,19 @@ final class BugReport {
                 .ifPresentOrElse(
                         lanes ->
                                 addBlock(
-                                        "The calls, in the order of time:",
-                                        "",
-                                        lanes.lines(MAX_CALLS)),
+                                        "The calls, in the order of time:", lanes.lines(MAX_CALLS)),
                         () ->
                                 addBlock(
                                         "In the order of time:",
-                                        "",
                                         run.telling().map(Story::course).orElse(List.of())));
-        addBlock("Logged at that time:", "", cause.logs());
+        addBlock("Logged at that time:", cause.logs());
     }
 
     private void addRequests() {
         List<String> commands = new CurlCommands(run).of(run.suspects());
         if (!commands.isEmpty()) {
-            addBlock("## Requests", "sh", commands);
+            paragraphs.add("## Requests");
+            paragraphs.add(Markdown.block("sh", commands));
             paragraphs.add(
                     "Add the cookies or headers of a logged-in user, which are not recorded, and use the ids that your own responses return."
                             + " `***` stands for a secret.");

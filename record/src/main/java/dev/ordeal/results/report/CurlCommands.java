@@ -4,6 +4,7 @@ import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.RecordedExchange;
+import dev.ordeal.results.record.Secrets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +26,7 @@ record CurlCommands(ReportedRun run) {
 
     private static final Pattern HEADER = Pattern.compile("\\[([^]]*+)]");
 
+    /// The lines, with their secrets masked. Masking them again could remove a quote, and so turn recorded text into a command.
     /// Empty if none of the operations sent an HTTP request that was recorded.
     List<String> of(List<Operation> operations) {
         if (operations.stream().allMatch(operation -> requestsOf(operation).isEmpty())) {
@@ -41,16 +43,24 @@ record CurlCommands(ReportedRun run) {
             boolean overlaps = previous != null && operation.invokedNanos() < run.endOf(previous);
             lines.add("");
             lines.add(
-                    "# #%s %s%s"
-                            .formatted(
-                                    operation.index(),
-                                    operation.f(),
-                                    previous != null && overlaps
-                                            ? ", while #" + previous.index() + " is still running"
-                                            : ""));
+                    comment(
+                            "#%s %s%s"
+                                    .formatted(
+                                            operation.index(),
+                                            operation.f(),
+                                            previous != null && overlaps
+                                                    ? ", while #"
+                                                            + previous.index()
+                                                            + " is still running"
+                                                    : "")));
             for (ServiceCall request : requestsOf(operation)) {
                 lines.add(command(request.request()));
-                lines.add("#   ⇒ " + request.decoded().orElseThrow().briefResponse(MAX_RESPONSE));
+                lines.add(
+                        comment(
+                                "  ⇒ "
+                                        + request.decoded()
+                                                .orElseThrow()
+                                                .briefResponse(MAX_RESPONSE)));
             }
             previous = operation;
         }
@@ -103,9 +113,9 @@ record CurlCommands(ReportedRun run) {
     }
 
     static String command(String request) {
-        Matcher parts = REQUEST.matcher(request);
+        Matcher parts = REQUEST.matcher(Secrets.KNOWN.masked(request));
         if (!parts.matches()) {
-            return "# " + request;
+            return comment(request);
         }
         StringBuilder command =
                 new StringBuilder(
@@ -118,6 +128,10 @@ record CurlCommands(ReportedRun run) {
             command.append(" -H 'Content-Type: application/json'");
         }
         return body.isEmpty() ? command.toString() : command + " --data-raw " + quoted(body);
+    }
+
+    private static String comment(String text) {
+        return "# " + Secrets.KNOWN.masked(text);
     }
 
     private static String quoted(String text) {
