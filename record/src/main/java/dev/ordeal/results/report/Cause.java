@@ -91,7 +91,7 @@ record Cause(
                 run.timeline.struck().stream()
                         .filter(strike -> strike.fromNanos() <= violation.atNanos)
                         .toList();
-        return FailureStreak.of(run, violation)
+        return run.failureStreak()
                 .map(streak ->
                         strikes.stream().filter(strike -> streak.follows(run, strike)).toList())
                 .filter(earlier -> !earlier.isEmpty() && !run.triage().minimal())

@@ -50,7 +50,7 @@ final class DamageTracer {
         Damage damage =
                 run.serialEpisode()
                         .map(episode -> touching(episode.pair(), !episode.isRetry(), List.of()))
-                        .or(() -> FailureStreak.of(run, violation).map(this::of))
+                        .or(() -> run.failureStreak().map(this::of))
                         .or(this::ofRows)
                         .or(this::ofOperations)
                         .or(this::ofTotal)
@@ -75,7 +75,7 @@ final class DamageTracer {
 
     /// If the evidence leads nowhere, faults and log lines are chosen by the moment at which a worker stopped.
     private Optional<Damage> ofSilence() {
-        return Silence.before(run, violation.atNanos)
+        return run.silence()
                 .filter(silence -> !violation.operations.isEmpty() || !violation.hasMoment)
                 .map(silence ->
                         new Damage(

@@ -86,16 +86,32 @@ record FailureStreak(List<Operation> failures, List<Operation> interrupted) {
 
     /// How it began, and where a database may be involved, how to keep it from holding the locks of a client that has vanished.
     List<String> remarks(ReportedRun run) {
+        long workedNanos = workedNanos(run);
         boolean hasVanished =
                 run.timeline.struck().stream()
+                        .filter(Timeline.Strike::dropsSilently)
                         .anyMatch(strike ->
-                                strike.dropsSilently()
+                                strike.fromNanos() >= workedNanos
                                         && strike.fromNanos() <= run.endOf(failures.getFirst()));
         boolean usesSql =
                 run.calls().stream()
                         .anyMatch(call ->
                                 call.is(RecordedExchange::isSql) && !run.isFromClient(call));
         return hasVanished && usesSql ? List.of(sentence(), ABOUT_LOCKS) : List.of(sentence());
+    }
+
+    /// When the last operation of the same kind and key began that succeeded. It had recovered from all earlier faults.
+    private long workedNanos(ReportedRun run) {
+        Operation first = failures.getFirst();
+        return run.history().operations().stream()
+                .limit(first.index())
+                .filter(other ->
+                        other.outcome() == Outcome.OK
+                                && other.f().equals(first.f())
+                                && Objects.equals(other.key(), first.key()))
+                .mapToLong(Operation::invokedNanos)
+                .max()
+                .orElse(0);
     }
 
     private String sentence() {

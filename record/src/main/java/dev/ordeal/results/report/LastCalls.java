@@ -32,7 +32,7 @@ record LastCalls(ReportedRun run, Damage damage) {
     }
 
     Optional<Silence> silence() {
-        return damage.isComplete() ? Optional.empty() : Silence.before(run, violation().atNanos);
+        return damage.isComplete() ? Optional.empty() : run.silence();
     }
 
     /// The last calls of the service that crashed or went silent.

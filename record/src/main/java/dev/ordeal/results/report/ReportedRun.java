@@ -61,6 +61,8 @@ public final class ReportedRun {
     private final List<ServiceCall> calls;
     private final List<ServiceCall> diskCalls;
     private final @Nullable SerialEpisode serialEpisode;
+    private final @Nullable FailureStreak failureStreak;
+    private final @Nullable Silence silence;
     private final Damage damage;
     private final @Nullable Proof proof;
     private final @Nullable RequestLanes requestLanes;
@@ -145,10 +147,11 @@ public final class ReportedRun {
         boolean hasStory = facts != null && !judgement.violated().isEmpty();
         this.calls = hasStory ? ServiceCalls.of(this) : List.of();
         this.serialEpisode = hasStory ? SerialEpisode.of(this, judgement).orElse(null) : null;
-        this.damage =
-                hasStory
-                        ? new DamageTracer(this, new ChosenViolation(this, judgement)).trace()
-                        : Damage.NONE;
+        // The choice is final here. Only its sentence may still improve, which needs the log lines.
+        ChosenViolation chosen = hasStory ? new ChosenViolation(this, judgement) : null;
+        this.failureStreak = chosen == null ? null : FailureStreak.of(this, chosen).orElse(null);
+        this.silence = chosen == null ? null : Silence.before(this, chosen.atNanos).orElse(null);
+        this.damage = chosen == null ? Damage.NONE : new DamageTracer(this, chosen).trace();
         this.moments = moments(judgement);
         // The logs of simulated nodes are their messages.
         this.logLines =
@@ -318,6 +321,14 @@ public final class ReportedRun {
         Span span = call.span();
         return span != null
                 && (traces.isForwarded(span) || (isFromClient(call) && span.exchange().isHttp()));
+    }
+
+    Optional<FailureStreak> failureStreak() {
+        return Optional.ofNullable(failureStreak);
+    }
+
+    Optional<Silence> silence() {
+        return Optional.ofNullable(silence);
     }
 
     Damage damage() {
