@@ -1,6 +1,7 @@
 package dev.ordeal.checker;
 
 import dev.ordeal.checker.failure.FailureSite;
+import dev.ordeal.checker.history.DeletedObjects;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -18,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /// [Progress] for operations whose meaning only the user knows: after healing each kind is answered again, and so is each operation of the
 /// end, and each key that was [probed][KeyProbe].
@@ -110,8 +110,7 @@ final class OperationProgress {
         long waited = tried.getLast().invokedNanos() - tried.getFirst().invokedNanos();
         String sentence = sentence(what, tried.size(), String.valueOf(telling.error()));
         if (history.errorKind(telling.index()) == ErrorKind.REJECTED
-                || (history.responses(telling.index()).isInternalError()
-                        && isDeleted(telling.key()))) {
+                || isAboutDeletedObject(telling)) {
             open.add(sentence + " (if that is a regular answer, list it under refused)");
         } else if (hadWorked && waited >= run.expectations().progressNanos() / 2) {
             List<Operation> last = tried.subList(Math.max(0, tried.size() - SHOWN), tried.size());
@@ -126,20 +125,16 @@ final class OperationProgress {
         }
     }
 
-    /// Whether some kind of operation has failed because the key's object does not exist, and not succeeded on it since.
-    private boolean isDeleted(@Nullable Object key) {
-        Set<String> notFound = new HashSet<>();
-        for (Operation operation : history.operations()) {
-            if (!Objects.equals(key, operation.key())) {
-                continue;
-            }
-            if (operation.outcome() == Outcome.OK) {
-                notFound.remove(operation.f());
-            } else if (history.responses(operation.index()).isNotFound()) {
-                notFound.add(operation.f());
-            }
+    private boolean isAboutDeletedObject(Operation failed) {
+        DeletedObjects deleted = new DeletedObjects();
+        for (int i = 0; i < history.size(); i++) {
+            deleted.add(
+                    history.f(i),
+                    history.key(i),
+                    history.outcome(i) == Outcome.OK,
+                    history.responses(i));
         }
-        return !notFound.isEmpty();
+        return deleted.explain(failed.key(), history.responses(failed.index()));
     }
 
     private void judge(KeyProbe probe) {

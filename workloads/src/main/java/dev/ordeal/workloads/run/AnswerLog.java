@@ -1,15 +1,14 @@
 package dev.ordeal.workloads.run;
 
+import dev.ordeal.checker.history.DeletedObjects;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +29,7 @@ final class AnswerLog {
     /// earlier may have had a lock before the failed one took it.
     private final Map<Target, Failure> failures = new LinkedHashMap<>();
 
-    /// The targets that have failed because their object does not exist, and not succeeded since.
-    private final Set<Target> notFound = new HashSet<>();
+    private final DeletedObjects deleted = new DeletedObjects();
 
     AnswerLog(Workload workload) {
         this.workload = workload;
@@ -39,11 +37,11 @@ final class AnswerLog {
 
     void add(Operation operation, long beganNanos, long endedNanos, CallResult result) {
         Target target = new Target(operation.f(), operation.key());
-        if (result.completion() instanceof Completion.Ok) {
-            notFound.remove(target);
-        } else if (result.responses().isNotFound()) {
-            notFound.add(target);
-        }
+        deleted.add(
+                target.f,
+                target.key,
+                result.completion() instanceof Completion.Ok,
+                result.responses());
         if (result.isAnswerIn(workload)) {
             answeredNanos.merge(operation.f(), beganNanos, Math::max);
             failures.computeIfPresent(
@@ -78,12 +76,9 @@ final class AnswerLog {
                 .toList();
     }
 
-    /// An internal error counts as one if the key's object was deleted.
     private boolean isRejection(Failure failure) {
         return failure.result.isRejection()
-                || (failure.result.responses().isInternalError()
-                        && notFound.stream()
-                                .anyMatch(gone -> Objects.equals(gone.key, failure.target.key)));
+                || deleted.explain(failure.target.key, failure.result.responses());
     }
 
     /// The targets that still owe an answer, although their kind was answered since this time.
