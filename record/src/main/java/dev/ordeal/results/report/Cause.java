@@ -87,9 +87,10 @@ record Cause(
         if (run.serialEpisode().isPresent()) {
             return run.serialEpisode().stream().map(SerialEpisode::strike).toList();
         }
+        long damagedNanos = violation.damagedNanos(run);
         List<Timeline.Strike> strikes =
                 run.timeline.struck().stream()
-                        .filter(strike -> strike.fromNanos() <= violation.atNanos)
+                        .filter(strike -> strike.fromNanos() <= damagedNanos)
                         .toList();
         return run.failureStreak()
                 .map(streak ->
@@ -199,8 +200,8 @@ record Cause(
                             ? " The simulated network delays messages even without one."
                             : "";
             if (injected > 0) {
-                return "No fault had begun when this happened, at %s.%s"
-                        .formatted(at(violation.atNanos), network);
+                return "No fault came before the violation, which showed at %s.%s"
+                        .formatted(at(violation.damagedNanos(run)), network);
             }
             return (isTested ? "No fault is needed." : "No fault was injected.") + network;
         }

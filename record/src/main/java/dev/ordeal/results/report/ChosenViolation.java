@@ -1,11 +1,13 @@
 package dev.ordeal.results.report;
 
+import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.record.TriageNotes;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
 final class ChosenViolation {
     final Finding finding;
 
-    /// When the damage was done at the latest. A fault that began later has nothing to do with it.
+    /// When its evidence was complete.
     final long atNanos;
 
     /// False if the evidence names nothing that has a time, so that [#atNanos] is only the end of the run.
@@ -42,6 +44,27 @@ final class ChosenViolation {
 
     Evidence evidence() {
         return Findings.evidence(finding).getFirst();
+    }
+
+    /// When the damage was done at the latest. A fault that began later has nothing to do with it. The evidence for a lack of progress
+    /// has only the last attempts, so this looks for an operation that had stopped working before the first fault.
+    long damagedNanos(ReportedRun run) {
+        List<Timeline.Strike> faults = run.timeline.struck();
+        if (CheckRole.ofBuiltIn(finding.check()) != CheckRole.PROGRESS
+                || operations.isEmpty()
+                || faults.isEmpty()
+                || run.isApplication()) {
+            return atNanos;
+        }
+        return run.history().operations().reversed().stream()
+                .filter(operation ->
+                        operation.f().equals(operations.getFirst().f())
+                                && !"mismatch".equals(operation.error()))
+                .takeWhile(operation -> operation.outcome() != Outcome.OK)
+                .mapToLong(run::endOf)
+                .filter(nanos -> nanos < faults.getFirst().fromNanos())
+                .min()
+                .orElse(atNanos);
     }
 
     /// Whether shrinking has shown that this violation needs each fault of the plan. The shrinker preserves one symptom of one check, and

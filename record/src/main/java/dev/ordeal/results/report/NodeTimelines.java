@@ -4,9 +4,10 @@ import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// The roles of a node over time, across restarts, with the times of the history.
@@ -22,16 +23,10 @@ record NodeTimelines(String node, List<Span> spans, List<Event> events) {
 
     /// @param originNanos the nodes' clock at time 0 of the history
     static NodeTimelines of(NodeStreams stream, long originNanos, Timeline timeline) {
-        Map<Integer, Long> lastSeen = new HashMap<>();
-        for (Applied applied : stream.applied()) {
-            lastSeen.merge(applied.incarnation(), applied.nanos() - originNanos, Math::max);
-        }
-        for (NodeEvent event : stream.events()) {
-            lastSeen.merge(event.incarnation(), event.nanos() - originNanos, Math::max);
-        }
         List<Span> spans = new ArrayList<>();
         List<Event> events = new ArrayList<>();
         Span open = null;
+        long started = 0;
         for (NodeEvent event : stream.events()) {
             long at = event.nanos() - originNanos;
             events.add(new Event(at, stream.node(), event.incarnation(), words(event)));
@@ -39,23 +34,41 @@ record NodeTimelines(String node, List<Span> spans, List<Event> events) {
             if (next == null) {
                 continue;
             }
-            if (open != null) {
-                // Without its stop it was killed, which it could not record. It ended with the
-                // strike or, without one, soon after its last event.
-                boolean killed = next.incarnation() != open.incarnation();
-                long seen = lastSeen.getOrDefault(open.incarnation(), at);
-                add(spans, open, killed ? death(stream.node(), seen, at, timeline) : at, at);
+            boolean restarts = event instanceof NodeEvent.Started;
+            if (open != null && restarts) {
+                // A node cannot record its own crash. Without a fault that explains it, it ended
+                // soon after its last record.
+                Life life =
+                        new Life(
+                                stream.node(),
+                                started,
+                                lastRecord(stream, event.nanos()) - originNanos,
+                                at);
+                add(
+                        spans,
+                        open,
+                        life.death(timeline, NodeTimelines::kills)
+                                .or(() ->
+                                        life.death(
+                                                timeline,
+                                                strike -> strike.variant().equals("full")))
+                                .orElse(life.lastSeen),
+                        at);
+            } else if (open != null) {
+                add(spans, open, at, at);
             }
+            started = restarts ? at : started;
             open = next;
         }
         if (open != null) {
             long end = timeline.endNanos();
-            long seen = lastSeen.getOrDefault(open.incarnation(), end);
-            boolean killed =
-                    timeline.strikes().stream()
-                            .anyMatch(
-                                    it -> it.hits(stream.node(), "kill") && it.fromNanos() >= seen);
-            add(spans, open, killed ? death(stream.node(), seen, end, timeline) : end, end);
+            Life life =
+                    new Life(
+                            stream.node(),
+                            started,
+                            lastRecord(stream, Long.MAX_VALUE) - originNanos,
+                            end);
+            add(spans, open, life.death(timeline, NodeTimelines::kills).orElse(end), end);
         }
         return new NodeTimelines(stream.node(), List.copyOf(spans), List.copyOf(events));
     }
@@ -72,15 +85,37 @@ record NodeTimelines(String node, List<Span> spans, List<Event> events) {
         }
     }
 
-    private static long death(String node, long lastSeen, long latest, Timeline timeline) {
-        // It may write a last line while the signal is being delivered.
-        long tolerance = 100_000_000;
-        return timeline.strikes().stream()
-                .filter(s -> s.hits(node, "kill"))
-                .mapToLong(Timeline.Strike::fromNanos)
-                .filter(at -> at >= lastSeen - tolerance && at <= latest)
-                .min()
-                .orElse(Math.min(latest, lastSeen));
+    private static long lastRecord(NodeStreams node, long beforeNanos) {
+        return LongStream.concat(
+                        node.applied().stream().mapToLong(Applied::nanos),
+                        node.events().stream().mapToLong(NodeEvent::nanos))
+                .filter(nanos -> nanos < beforeNanos)
+                .max()
+                .orElse(beforeNanos);
+    }
+
+    private static boolean kills(Timeline.Strike strike) {
+        return strike.takesDown()
+                || strike.kind().equals("replacement")
+                || strike.variant().equals("flip");
+    }
+
+    /// One process of a node.
+    ///
+    /// @param until the next start, or the end of the run
+    private record Life(String node, long started, long lastSeen, long until) {
+        /// A node may write a last line while the signal is being delivered.
+        private static final long SIGNAL_NANOS = 100_000_000;
+
+        /// Empty if no such fault hit the node around its last record, or later.
+        Optional<Long> death(Timeline timeline, Predicate<Timeline.Strike> isFatal) {
+            return timeline.struck().stream()
+                    .filter(strike -> isFatal.test(strike) && strike.nodes().contains(node))
+                    .map(Timeline.Strike::fromNanos)
+                    .filter(at -> at >= Math.max(started, lastSeen - SIGNAL_NANOS) && at <= until)
+                    .findFirst()
+                    .map(at -> Math.min(until, Math.max(at, lastSeen + 1)));
+        }
     }
 
     private static @Nullable Span next(NodeEvent event, @Nullable Span open, long at) {

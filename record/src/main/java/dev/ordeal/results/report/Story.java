@@ -245,9 +245,19 @@ public final class Story {
                 leader = other ? " of " + role.leader() : "";
             }
         }
+        // A machine that was replaced counts its starts from 1 again.
+        long started =
+                node.events().stream()
+                        .filter(NodeEvent.Started.class::isInstance)
+                        .mapToLong(NodeEvent::nanos)
+                        .filter(nanos -> nanos - run.originNanos <= moment)
+                        .max()
+                        .orElse(Long.MIN_VALUE);
         String applied = ", knew of nothing that is committed";
         for (Applied it : node.applied()) {
-            if (it.nanos() - run.originNanos <= moment && it.incarnation() == span.incarnation()) {
+            if (it.nanos() - run.originNanos <= moment
+                    && it.nanos() >= started
+                    && it.incarnation() == span.incarnation()) {
                 String position = it.index() + " (of term " + it.term() + ")";
                 applied = ", knew index " + position + " to be committed";
             }

@@ -207,6 +207,23 @@ final class CauseTest {
     }
 
     @Test
+    void onlyShrinkingForThisViolationSaysWhatItNeeds() throws IOException {
+        write(10, 20, "n2", 7);
+        read(40, 50, "n1", null);
+        TriageNotes shrunk = new TriageNotes(true, "");
+        shrunk.withCheck("another check").write(new RunDirectory(folder));
+        assertThat(brief("stale read", 0, 1)).doesNotContain("need");
+
+        shrunk.write(new RunDirectory(folder));
+        assertThat(brief("stale read", 0, 1)).contains("No fault is needed.");
+
+        strike(60, "kill", "n1");
+        assertThat(brief("stale read", 0, 1))
+                .contains("No fault came before the violation, which showed at 0.050 s.")
+                .doesNotContain("need", "killed");
+    }
+
+    @Test
     void aKillDuringARequestShowsItsLastCallAndClaimsNothing() throws IOException {
         write(10, 20, "api", 1);
         call(11, 12, 9, "db", "PUT k 1", "OK");

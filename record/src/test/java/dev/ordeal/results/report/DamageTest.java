@@ -174,4 +174,33 @@ final class DamageTest {
         assertThat(Markdown.text("<b>[a](b) @maintainer #12 www.example.org"))
                 .isEqualTo("\\<b\\>\\[a\\](b) `@maintainer` `#12` `www.example.org`");
     }
+
+    @Test
+    void maskingLeavesTheQuotesOfTheScriptAlone() throws IOException {
+        TracedRun run = TracedRun.ofSeatSoldTwice("concert-1");
+        run.lines.replaceAll(line ->
+                line.replace(
+                        "\"request\":\"POST /orders\"",
+                        "\"request\":\"POST /orders $(id) password='x\""));
+        report(run);
+
+        assertThat(new RunDirectory(folder).bugReport())
+                .content()
+                .contains(" --data-raw '$(id) password='\\''***'\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, false", "100, true"})
+    void locksAreBlamedOnlyOnAFaultSinceTheLastSuccess(long faultMillis, boolean isBlamed)
+            throws IOException {
+        ReportedRun run =
+                new TracedRun(1, 2)
+                        .withRace(1, 2, "UPDATE 1")
+                        .withFault("power silent", faultMillis, faultMillis + 1)
+                        .withStuckPurchase()
+                        .report(folder, "no answer");
+
+        assertThat(run.brief()).contains("no `buy` succeeded");
+        assertThat(run.brief().contains("keeps its locks")).isEqualTo(isBlamed);
+    }
 }

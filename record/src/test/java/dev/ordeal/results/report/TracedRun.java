@@ -27,6 +27,8 @@ final class TracedRun {
     final List<String> lines = new ArrayList<>(List.of("{\"credential\":\"t0ken-of-the-buyer\"}"));
 
     private final List<Finding> otherFindings = new ArrayList<>();
+    private String violatedCheck = "seats";
+    private boolean isApplication;
     private String laterOperations = "";
     private List<Integer> evidence = List.of(0, 1);
     private @Nullable OffendingRows rows;
@@ -131,7 +133,21 @@ final class TracedRun {
                 {"time":220000001,"process":1260,"type":"ok","f":"check:seats"}
                 """;
         evidence = List.of(2);
+        isApplication = true;
         rows = OffendingRows.of("no rows", "the query found 1 row", List.of(row));
+        return this;
+    }
+
+    /// Adds #2, which gets no answer, and makes the violation an application's lack of progress.
+    TracedRun withStuckPurchase() {
+        laterOperations +=
+                """
+                {"time":209000000,"process":0,"type":"invoke","f":"buy","node":"web"}
+                {"time":309000000,"process":0,"type":"info","f":"buy"}
+                """;
+        evidence = List.of(2);
+        violatedCheck = "progress of operations";
+        isApplication = true;
         return this;
     }
 
@@ -194,7 +210,7 @@ final class TracedRun {
                 new Verdict.Violated(
                         sentence, List.of(new Evidence("", sentence, evidence).withRows(rows)));
         ObjectNode spec = StoredJson.JSON.valueToTree(SampleRun.facts(SampleRun.Shape.small()));
-        if (rows != null) {
+        if (isApplication) {
             spec.put("workload", "operations")
                     .put("system", "box office")
                     .put("cluster", "virtual");
@@ -215,7 +231,9 @@ final class TracedRun {
                         List.of(),
                         new Judgement(
                                 Stream.concat(
-                                                Stream.of(new Finding("seats", verdict, Map.of())),
+                                                Stream.of(
+                                                        new Finding(
+                                                                violatedCheck, verdict, Map.of())),
                                                 otherFindings.stream())
                                         .toList()));
         directory.write(facts);
