@@ -22,22 +22,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// same seed.
 @Tag("nightly")
 final class PlantedBugsTest {
-    private static final Path SCOREBOARD = Path.of("..", "docs", "scoreboard.json");
+    static final Path SCOREBOARD = Path.of("..", "docs", "scoreboard.json");
 
     static List<String> bugs() {
         return Bugs.ALL.stream().map(Bug::id).toList();
+    }
+
+    static long seedOf(String bug) throws IOException {
+        Row row =
+                Scoreboard.read(SCOREBOARD).rows().stream()
+                        .filter(it -> it.bug().equals(bug))
+                        .findFirst()
+                        .orElseThrow();
+        return Objects.requireNonNull(row.seed(), "never found");
     }
 
     /// If this fails because seeds now draw other runs, run `./ordeal planted-bugs` and commit the new result.
     @ParameterizedTest
     @MethodSource("bugs")
     void seedFindsTheBugAndPassesTheCorrectService(String bug) throws IOException {
-        Row row =
-                Scoreboard.read(SCOREBOARD).rows().stream()
-                        .filter(it -> it.bug().equals(bug))
-                        .findFirst()
-                        .orElseThrow();
-        long seed = Objects.requireNonNull(row.seed(), "never found");
+        long seed = seedOf(bug);
 
         assertThat(verdict(seed, bug)).as("seed %s", seed).isInstanceOf(Verdict.Violated.class);
         assertThat(verdict(seed, null))
