@@ -2,6 +2,7 @@ package dev.ordeal.systems.yaml;
 
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.checker.serial.SerialCheck.Request;
+import dev.ordeal.checker.serial.Variant;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.systems.operations.Call;
 import dev.ordeal.systems.operations.Flow;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The key `serial`: `true`, or a map with the exceptions.
@@ -109,10 +111,18 @@ final class SerialSection {
 
     private void readAccepted(Section pairs, String typed) {
         List<String> known = requests.stream().map(Request::name).toList();
-        String[] both = typed.split("\\s*\\+\\s*", -1);
+        String variant =
+                Stream.of(Variant.values())
+                        .map(Variant::suffix)
+                        .filter(typed::endsWith)
+                        .collect(Collectors.joining());
+        String[] both =
+                typed.substring(0, typed.length() - variant.length()).split("\\s*\\+\\s*", -1);
         Optional<String> pair =
-                both.length == 2 && known.containsAll(List.of(both))
-                        ? Optional.of(SerialCheck.pairName(both[0], both[1]))
+                both.length == 2
+                                && known.containsAll(List.of(both))
+                                && (variant.isEmpty() || both[0].equals(both[1]))
+                        ? Optional.of(SerialCheck.pairName(both[0], both[1]) + variant)
                         : known.stream()
                                 .map(SerialCheck::retryName)
                                 .filter(typed::equals)
@@ -123,7 +133,7 @@ final class SerialSection {
                 () ->
                         pairs.problem(
                                 typed,
-                                "serial.accept: \"%s\" is no pair: write  A + B  or  interrupted A, and choose from %s"
+                                "serial.accept: \"%s\" is no pair: copy the line of the report, or write  A + B  or  interrupted A, and choose from %s"
                                         .formatted(typed, String.join(", ", known))));
     }
 

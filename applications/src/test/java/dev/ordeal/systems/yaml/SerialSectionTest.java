@@ -72,6 +72,15 @@ final class SerialSectionTest {
         assertThat(check.requests()).map(Request::name).containsExactly("cancel");
     }
 
+    @Test
+    void aRaceOfARequestWithItselfIsAcceptedInOneVariant() throws IOException {
+        assertThat(
+                        read("serial: {accept: {buy#2+buy#2 (at the limit): answers}}")
+                                .orElseThrow()
+                                .accepted())
+                .containsOnlyKeys("buy#2 + buy#2 (at the limit)");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -6,15 +6,19 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.failure.FailureSite;
 import java.io.Serializable;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A result of a pair that no serial order has. It is identified by its pair and its field.
+/// A result of a pair that no serial order has. It is identified by its [#site].
 ///
 /// @param pair as the user names it: `close + rename`, or `interrupted pay`
+/// @param variant [Variant#NONE] in the files of 0.3.0
 /// @param field the path of the first of the rows
 /// @param isConfirmed whether the history has it on several keys, after late work, with enough references and controls
 /// @param keys the episodes that show it
@@ -24,6 +28,7 @@ import java.util.stream.Stream;
 /// @param rows the fields that differ
 public record Anomaly(
         String pair,
+        Variant variant,
         String field,
         Kind kind,
         boolean isConfirmed,
@@ -34,8 +39,16 @@ public record Anomaly(
         List<Row> rows)
         implements Serializable {
     /// A verdict that was read from its file has the anomalies as maps.
-    private static final ObjectMapper JSON =
+    static final ObjectMapper JSON =
             JsonMapper.builder().enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS).build();
+
+    public static final Comparator<Anomaly> GRAVEST_FIRST =
+            Comparator.comparing((Anomaly anomaly) -> !anomaly.damagesData())
+                    .thenComparing(Anomaly::kind);
+
+    public Anomaly {
+        variant = Objects.requireNonNullElse(variant, Variant.NONE);
+    }
 
     /// The most serious first.
     public enum Kind {
@@ -68,12 +81,43 @@ public record Anomaly(
         return kind == Kind.DUPLICATE && Field.isWithin(field, SerialCheck.OUTSIDE);
     }
 
-    /// Part of the id of a bug, so the wording must not change.
+    /// The first field of the reads that is wrong; `answers` if they are all right.
+    public String damagedField() {
+        return field.equals(ANSWERS) && rows.size() > 1 ? rows.get(1).field : field;
+    }
+
+    public boolean damagesData() {
+        return !damagedField().equals(ANSWERS);
+    }
+
+    /// `book + book (at the limit)`
+    public String pairWithVariant() {
+        return pair + variant.suffix();
+    }
+
+    /// The experiment and the damage, of which the id of its bug is made.
+    public FailureSite site() {
+        return new FailureSite(pairWithVariant(), kind.words(), damagedField(), "");
+    }
+
+    /// Its sentence with all that tells it from other anomalies, for where no table follows.
+    public String fullSentence() {
+        String sentence = sentence(pairWithVariant());
+        return damagedField().equals(field)
+                ? sentence
+                : "%s; %s is %s".formatted(sentence, damagedField(), rows.get(1).cells.getLast());
+    }
+
+    /// What 0.3.0 made the id of a bug of. Those ids still match, so the wording must not change.
     public String symptom() {
         return pair + ": " + field;
     }
 
     public String sentence() {
+        return sentence(pair);
+    }
+
+    private String sentence(String requests) {
         List<String> cells = rows.getFirst().cells();
         int matching = cells.indexOf(cells.get(2));
         Optional<Row> contradicting =
@@ -84,7 +128,7 @@ public record Anomaly(
             return "%s: after %s, %s is %s and %s is %s, but serial requests never give both"
                     .formatted(
                             kind.words(),
-                            pair,
+                            requests,
                             field,
                             cells.get(2),
                             contradicting.get().field,
@@ -97,7 +141,7 @@ public record Anomaly(
         return "%s: after %s, %s %s %s, but serial requests give %s"
                 .formatted(
                         kind.words(),
-                        pair,
+                        requests,
                         field.equals(ANSWERS) ? "the answers" : field,
                         field.equals(ANSWERS) ? "are" : "is",
                         cells.get(2),
@@ -109,7 +153,9 @@ public record Anomaly(
         List<String> fields =
                 rows.stream().map(Row::field).distinct().map(Anomaly::inYaml).toList();
         return "accept: {%s: %s}"
-                .formatted(pair, fields.size() == 1 ? fields.getFirst() : fields.toString());
+                .formatted(
+                        pairWithVariant(),
+                        fields.size() == 1 ? fields.getFirst() : fields.toString());
     }
 
     private static String inYaml(String path) {
@@ -118,6 +164,6 @@ public record Anomaly(
 
     Anomaly seenOn(List<String> allKeys, boolean confirmed) {
         return new Anomaly(
-                pair, field, kind, confirmed, allKeys, fault, operations, headings, rows);
+                pair, variant, field, kind, confirmed, allKeys, fault, operations, headings, rows);
     }
 }

@@ -228,6 +228,7 @@ final class Mismatch {
                 .forEach(read -> operations.add(read.index()));
         return new Anomaly(
                 pair.name(),
+                pair.variant(),
                 rows.getFirst().field(),
                 kind,
                 false,

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Two requests that overlap after the same preparation, in either order; or one that is interrupted, and its retry.
-record Pair(List<Actor> preparation, Actor a, Actor b, boolean isRetry) {
+record Pair(List<Actor> preparation, Actor a, Actor b, boolean isRetry, Variant variant) {
     private static final Comparator<Actor> ORDER =
             Comparator.comparing(Actor::name).thenComparing(Actor::argument);
 
@@ -17,12 +17,25 @@ record Pair(List<Actor> preparation, Actor a, Actor b, boolean isRetry) {
                 episode.preparation(),
                 actors.getFirst(),
                 actors.getLast(),
-                episode.purpose() == Purpose.RETRY);
+                episode.purpose() == Purpose.RETRY,
+                variantOf(episode));
+    }
+
+    private static Variant variantOf(KeyHistory episode) {
+        String request = episode.first().actor().name();
+        if (episode.purpose() == Purpose.RETRY
+                || !request.equals(episode.second().actor().name())) {
+            return Variant.NONE;
+        }
+        return Variant.of(
+                episode.preparation().stream().map(Actor::name).anyMatch(request::equals),
+                episode.first().operation().argument(),
+                episode.second().operation().argument());
     }
 
     boolean hasRequestsOf(KeyHistory episode) {
         Pair other = of(episode);
-        return equals(new Pair(other.preparation, other.a, other.b, isRetry));
+        return equals(new Pair(other.preparation, other.a, other.b, isRetry, variant));
     }
 
     String name() {

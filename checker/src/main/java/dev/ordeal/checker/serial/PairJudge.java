@@ -1,9 +1,11 @@
 package dev.ordeal.checker.serial;
 
+import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.serial.KeyHistory.Actor;
 import dev.ordeal.checker.serial.KeyHistory.Answer;
 import dev.ordeal.checker.serial.KeyHistory.Sent;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,8 +29,8 @@ final class PairJudge {
     private final Set<String> late = new TreeSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
 
-    /// By their fields.
-    private final Map<String, List<Seen>> anomalies = new LinkedHashMap<>();
+    private final Map<FailureSite, Anomaly> tolerated = new LinkedHashMap<>();
+    private final Map<FailureSite, List<Seen>> anomalies = new LinkedHashMap<>();
 
     private record Seen(Anomaly anomaly, KeyHistory episode) {}
 
@@ -38,22 +40,29 @@ final class PairJudge {
         this.references = references;
         this.controls =
                 controls.stream().filter(control -> whyUnusable(control).isEmpty()).toList();
-        accepted = check.accepted().getOrDefault(pair.name(), List.of());
+        accepted =
+                Stream.of(pair.name(), pair.name() + pair.variant().suffix())
+                        .flatMap(name -> check.accepted().getOrDefault(name, List.of()).stream())
+                        .toList();
     }
 
     /// Call it once.
     PairResult judge(List<KeyHistory> episodes) {
         List<String> keys = episodes.stream().map(KeyHistory::key).toList();
-        Optional<Anomaly> ofControl =
+        List<String> varying =
                 controls.stream()
                         .flatMap(control -> anomaly(control, accepted).stream())
-                        .findFirst();
-        if (ofControl.isPresent()) {
+                        .flatMap(anomaly -> anomaly.rows().stream())
+                        .map(Anomaly.Row::field)
+                        .distinct()
+                        .toList();
+        if (!varying.isEmpty()) {
             return PairResult.notCompared(
                     pair.name(),
                     keys,
-                    "%s varies even if the requests do not overlap: if it does not matter, add  ignore: [%s]  under serial"
-                            .formatted(ofControl.get().field(), ofControl.get().field()));
+                    "%1$s varies even if the requests do not overlap: if it does not matter, add  ignore: [%1$s]  under serial"
+                            .formatted(varying.getFirst()),
+                    varying);
         }
         references.doubt().ifPresent(doubts::add);
         unseen(pair.a(), pair.b()).or(() -> unseen(pair.b(), pair.a())).ifPresent(doubts::add);
@@ -67,7 +76,9 @@ final class PairJudge {
                 doubts.isEmpty() ? "" : doubts.getFirst(),
                 references.noise.paths(),
                 List.copyOf(late),
-                List.copyOf(notes));
+                List.copyOf(notes),
+                List.copyOf(tolerated.values()),
+                List.of());
     }
 
     private void judge(KeyHistory episode) {
@@ -84,7 +95,7 @@ final class PairJudge {
                             anomaly ->
                                     anomalies
                                             .computeIfAbsent(
-                                                    anomaly.field(), first -> new ArrayList<>())
+                                                    anomaly.site(), first -> new ArrayList<>())
                                             .add(new Seen(anomaly, episode)),
                             () -> addMatch(episode));
         }
@@ -105,8 +116,8 @@ final class PairJudge {
                 : Optional.of("the requests that prepare it got different answers on two keys");
     }
 
-    private Optional<Anomaly> anomaly(KeyHistory episode, List<String> tolerated) {
-        return new Mismatch(pair, references, episode, episode.rounds().getLast(), tolerated)
+    private Optional<Anomaly> anomaly(KeyHistory episode, List<String> acceptedFields) {
+        return new Mismatch(pair, references, episode, episode.rounds().getLast(), acceptedFields)
                 .anomaly();
     }
 
@@ -157,7 +168,7 @@ final class PairJudge {
                 .forEach(field -> late.add(field.path()));
         if (!accepted.isEmpty()) {
             anomaly(episode, List.of())
-                    .ifPresent(anomaly -> notes.add("accepted: " + anomaly.symptom()));
+                    .ifPresent(anomaly -> tolerated.putIfAbsent(anomaly.site(), anomaly));
         }
         if (pair.isRetry()) {
             noteIfRetryCompleted(episode);
@@ -188,7 +199,9 @@ final class PairJudge {
         }
     }
 
+    /// The episode with the most wrong fields stands for the others.
     private Anomaly combined(List<Seen> equal) {
+        equal.sort(Comparator.comparingInt(seen -> -seen.anomaly.rows().size()));
         boolean mayRecover = pair.isRetry() && !equal.getFirst().anomaly.cannotBeRepaired();
         long settledNanos = check.settleTime(mayRecover).toNanos();
         boolean isConfirmed =

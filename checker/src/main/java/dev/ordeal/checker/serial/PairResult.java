@@ -1,5 +1,6 @@
 package dev.ordeal.checker.serial;
 
+import dev.ordeal.checker.Judgement;
 import java.io.Serializable;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 /// @param noise the fields that were not compared, because they differ between equal references
 /// @param late the fields that still changed after the reads of an episode
 /// @param notes what is unusual, but leaves no damage
+/// @param accepted the anomalies that `accept` hides
+/// @param varying the fields that are wrong in a control, in which the requests do not overlap
 public record PairResult(
         String pair,
         List<String> keys,
@@ -22,11 +25,29 @@ public record PairResult(
         String doubt,
         List<String> noise,
         List<String> late,
-        List<String> notes)
+        List<String> notes,
+        List<Anomaly> accepted,
+        List<String> varying)
         implements Serializable {
-    static PairResult notCompared(String pair, List<String> keys, String why) {
+    /// Those of a run with serial episodes, as its check has found them.
+    public static List<PairResult> allIn(Judgement judgement) {
+        return judgement.findings().stream()
+                .filter(finding -> finding.check().equals(SerialCheck.NAME))
+                .flatMap(finding ->
+                        Stream.ofNullable(finding.details().figures().get(SerialCheck.PAIRS)))
+                .flatMap(pairs -> Stream.of(Anomaly.JSON.convertValue(pairs, PairResult[].class)))
+                .toList();
+    }
+
+    public static PairResult notCompared(String pair, List<String> keys, String why) {
+        return notCompared(pair, keys, why, List.of());
+    }
+
+    static PairResult notCompared(
+            String pair, List<String> keys, String why, List<String> varying) {
         return new PairResult(
-                pair, keys, List.of(), List.of(), List.of(), why, List.of(), List.of(), List.of());
+                pair, keys, List.of(), List.of(), List.of(), why, List.of(), List.of(), List.of(),
+                List.of(), varying);
     }
 
     public boolean hasPassed() {

@@ -11,7 +11,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// @param hasLogins whether clients may be different users
 /// @param waits whether work may be late, because the description has no `settle`
 /// @param ignored the fields that are never compared
-/// @param accepted by the name of a pair, the fields in which it may differ
+/// @param accepted by the name of a pair, with or without its [Variant], the fields in which it may differ
 @Internal
 public record SerialCheck(
         List<Request> requests,
@@ -61,6 +61,9 @@ public record SerialCheck(
 
     /// The key of the figures of a violation that has its [Anomaly]s.
     public static final String ANOMALIES = "anomalies";
+
+    /// The key of the figures that has the [PairResult]s.
+    static final String PAIRS = "pairs";
 
     /// What confirms an anomaly: episodes that show it, references of each sequence, and controls.
     public static final int CONFIRMING_EPISODES = 2;
@@ -103,15 +106,19 @@ public record SerialCheck(
 
     /// The request that an operation of an episode sends.
     public Request requestOf(String f, @Nullable Object argument) {
-        int step =
-                argument instanceof Map<?, ?> fields
-                                && fields.get(ONLY_STEP) instanceof Number number
-                        ? number.intValue()
-                        : 0;
+        int step = stepOf(argument);
         return requests.stream()
                 .filter(request -> request.operation.equals(f) && request.step == step)
                 .findFirst()
                 .orElseGet(() -> new Request(f, step, Request.Kind.CHANGE));
+    }
+
+    /// The one step of its flow that a request with this argument sends; 0 if it is no flow.
+    public static int stepOf(@Nullable Object argument) {
+        return argument instanceof Map<?, ?> fields
+                        && fields.get(ONLY_STEP) instanceof Number number
+                ? number.intValue()
+                : 0;
     }
 
     public static String pairName(String one, String other) {
@@ -152,7 +159,7 @@ public record SerialCheck(
         List<Anomaly> anomalies =
                 results.stream()
                         .flatMap(result -> result.anomalies().stream())
-                        .sorted(Comparator.comparing(Anomaly::kind))
+                        .sorted(Anomaly.GRAVEST_FIRST)
                         .toList();
         List<Anomaly> confirmed = anomalies.stream().filter(Anomaly::isConfirmed).toList();
         long passed = results.stream().filter(PairResult::hasPassed).count();
@@ -197,7 +204,15 @@ public record SerialCheck(
     private static List<Evidence> evidence(List<Anomaly> anomalies) {
         return anomalies.stream()
                 .map(anomaly ->
-                        new Evidence(anomaly.symptom(), anomaly.sentence(), anomaly.operations()))
+                        new Evidence(
+                                anomaly.symptom(),
+                                anomaly.sentence(),
+                                anomaly.operations(),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                anomaly.site(),
+                                null))
                 .toList();
     }
 
@@ -224,13 +239,15 @@ public record SerialCheck(
                         : Stream.of(
                                 "fields that differ between equal serial runs were not compared: "
                                         + String.join(", ", noise));
+        Map<String, Object> withPairs = new LinkedHashMap<>(figures);
+        withPairs.put(PAIRS, results);
         return new Details(
                 null,
                 new TreeMap<>(),
                 null,
                 List.of(),
                 Stream.concat(notCompared(results), aboutNoise).toList(),
-                figures,
+                withPairs,
                 List.of(),
                 reason);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
@@ -143,7 +144,39 @@ final class SerialCheckTest {
                         "lost update: after add + add, item/count is 1, but serial requests give 2");
         assertThat(anomaly.rows())
                 .containsExactly(new Anomaly.Row("item/count", List.of("2", "2", "1")));
-        assertThat(anomaly.acceptingLine()).isEqualTo("accept: {add + add: item/count}");
+        assertThat(anomaly.acceptingLine())
+                .isEqualTo("accept: {add + add (identical): item/count}");
+    }
+
+    @Test
+    void wrongAnswersWithAndWithoutWrongDataAreTwoAnomaliesWithOneFormerName() {
+        secondStatus = 409;
+        serial = done -> count(Math.min(done, 1));
+
+        Finding finding =
+                judge(() -> {
+                    race(200, 200, count(1)).run();
+                    log.begin();
+                    race(200, 200, count(2)).run();
+                });
+
+        assertThat(Anomaly.allIn(new Judgement(List.of(finding))))
+                .allMatch(anomaly -> anomaly.symptom().equals("add + add: answers"))
+                .map(anomaly -> anomaly.site().inWords())
+                .containsExactly(
+                        "add + add (identical): both accepted in item/count",
+                        "add + add (identical): both accepted in answers");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"add + add, 1", "add + add (identical), 1", "add + add (at the limit), 0"})
+    void acceptingOneVariantHidesNoOther(String pair, int hidden) {
+        accepted = Map.of(pair, List.of("item/count"));
+
+        PairResult result = result(race(200, 200, count(1)));
+
+        assertThat(result.accepted()).hasSize(hidden);
+        assertThat(result.anomalies()).hasSize(1 - hidden);
     }
 
     @Test
@@ -184,6 +217,7 @@ final class SerialCheckTest {
         Anomaly anomaly =
                 new Anomaly(
                         "edit + edit",
+                        Variant.DISTINCT,
                         "item/body",
                         Anomaly.Kind.WRONG_STATE,
                         true,
@@ -359,7 +393,9 @@ final class SerialCheckTest {
         PairResult result = result(race(200, 200, count(1)));
 
         assertThat(result.hasPassed()).isTrue();
-        assertThat(result.notes()).containsExactly("accepted: add + add: item/count");
+        assertThat(result.accepted())
+                .map(Anomaly::symptom)
+                .containsExactly("add + add: item/count");
     }
 
     @Test

@@ -54,6 +54,11 @@ public final class Folders {
         if (!Files.exists(from)) {
             return;
         }
+        copyAll(from, to);
+        delete(from);
+    }
+
+    public static void copyAll(Path from, Path to) throws IOException {
         try (Stream<Path> all = Files.walk(from)) {
             for (Path each : all.toList()) {
                 Path target = to.resolve(from.relativize(each).toString());
@@ -64,7 +69,6 @@ public final class Folders {
                 }
             }
         }
-        delete(from);
     }
 
     /// Blocks of zeros take no room in the copy, and little time: many programs reserve room for their logs.

@@ -31,7 +31,7 @@ record SerialColumns(String caption, List<String> heads, List<List<String>> rows
         return new SerialColumns(
                 "%s, with %s; seen on %s%s"
                         .formatted(
-                                anomaly.pair(),
+                                anomaly.pairWithVariant(),
                                 anomaly.fault(),
                                 Descriptions.plural(anomaly.keys().size(), "key"),
                                 more > 0

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 /// @param grid what was tried where; a cell that does not apply is missing
 /// @param bounds sentences on how far the search went
 /// @param curve the number of behaviours after each twentieth of the tries
+/// @param rows the summary of what was tested and what is left; empty on the pages of earlier releases, like `experiments`
 public record SearchPage(
         Head head,
         List<Bug> bugs,
@@ -32,7 +33,9 @@ public record SearchPage(
         Tested tested,
         List<Cell> grid,
         List<String> bounds,
-        List<Integer> curve) {
+        List<Integer> curve,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> rows,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Experiments> experiments) {
     private static final String SUMMARY = "summary.json";
 
     public SearchPage {
@@ -128,6 +131,13 @@ public record SearchPage(
     ///
     /// @param event at which it strikes; empty for any moment
     public record Cell(String service, String event, String fault, int tries, int violated) {}
+
+    /// The experiments of one kind with one pair or fault.
+    ///
+    /// @param states their number in each
+    /// @param reasons why some are not comparable
+    public record Experiments(
+            String kind, String subject, Map<String, Long> states, List<String> reasons) {}
 
     public static Path file(Path directory) {
         return directory.resolve("index.html");

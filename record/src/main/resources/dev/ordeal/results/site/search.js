@@ -1,7 +1,7 @@
 "use strict";
 (() => {
   const { root, el, byId, count, plural, badge, table, chart } = blocks;
-  const { head, bugs, doubts, tested, grid, bounds, curve } = JSON.parse(byId("data").textContent);
+  const { head, bugs, doubts, tested, grid, bounds, curve, rows, experiments } = JSON.parse(byId("data").textContent);
   const sum = (numbers) => numbers.reduce((a, b) => a + b, 0);
   const distinct = (values) => [...new Set(values)];
   const tries = (n) => plural(n, "try", "tries");
@@ -31,6 +31,13 @@
     const found = bugs.filter((bug) => !bug.known).length;
     document.querySelector("h1").textContent = found > 1 ? `${plural(found, "finding")} in ${tries(total)}` : cards[0].card.sentence;
   }
+  function drawExperiments(kind) {
+    const groups = experiments.filter((group) => group.kind === kind);
+    const states = (group) => Object.entries(group.states).map(([state, n]) => `${count(n)} ${state}`).join(", ");
+    return el("details", {}, el("summary", {}, `${kind}: ${plural(sum(groups.flatMap((group) => Object.values(group.states))), "experiment")}`),
+      table(null, ["Pair or fault", "Experiments", "Why not comparable"], groups.map((group) => [group.subject, states(group), group.reasons.join("; ")])));
+  }
+  if (rows.length) section("experiments", "What was tested", el("ul", {}, rows.map((row) => el("li", {}, row))), distinct(experiments.map((group) => group.kind)).map(drawExperiments));
   if (doubts.length) {
     section("doubts", "Tries without a verdict", table(null, ["Tries", "Why", "The first"], doubts.map((doubt) => [count(doubt.tries), doubt.sentence, link(doubt.plan, "plan")]), ["number", "", "time"]));
   }

@@ -52,7 +52,9 @@ final class FindingPageIT {
                                 .map(event -> new SearchPage.Cell("web", event, "overlap", 1, 1))
                                 .toList(),
                         List.of(),
-                        List.of(5))
+                        List.of(5),
+                        List.of(),
+                        List.of())
                 .write(search);
 
         try (BrowserTab tab = Browser.installed().tab(results.resolve("profile"))) {

@@ -116,7 +116,14 @@ final class SitePageIT {
                                 new SearchPage.Cell("api", "call COMMIT", "kill", 3, 0),
                                 new SearchPage.Cell("db", "", "power", 0, 0)),
                         List.of("Longest fault: 40 s"),
-                        List.of(5, 9))
+                        List.of(5, 9),
+                        List.of("Races: 1 of 2 done"),
+                        List.of(
+                                new SearchPage.Experiments(
+                                        "Races",
+                                        "<img src=x>",
+                                        Map.of("passed", 1L),
+                                        List.of("<img src=x>"))))
                 .write(search);
         new Night(
                         "2026-03-01",

@@ -67,7 +67,7 @@ public final class Triage {
             new TriageNotes(false, "it needs a shrunk plan, so allow more time with --shrink");
 
     /// Such a plan has one pair, and its other episodes are part of the proof.
-    private static final TriageNotes OF_SERIAL_CHECK =
+    static final TriageNotes OF_SERIAL_CHECK =
             new TriageNotes(false, "the serial check has named the call at which it happens");
 
     private final Path results;

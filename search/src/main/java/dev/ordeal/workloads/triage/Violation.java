@@ -3,6 +3,8 @@ package dev.ordeal.workloads.triage;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.serial.Anomaly;
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.ArrayList;
@@ -68,12 +70,17 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
     }
 
     /// The ids that releases up to `d66cbbef` gave to those bugs. They had neither sites nor victims, and told a delay from a crash
-    /// everywhere. One site may have several messages.
+    /// everywhere. One site may have several messages. In 0.3.0, the bugs of the serial check had victims, but no site.
     List<BugId> formerBugs() {
         List<String> symptoms =
                 allEvidence()
                         .map(evidence -> Symptoms.ofKind(bug.check(), evidence.kind()))
                         .toList();
+        if (bug.check().equals(SerialCheck.NAME)
+                && plan.hasSerialEpisodes()
+                && !symptoms.isEmpty()) {
+            return symptoms.stream().map(symptom -> BugId.of(plan, bug.check(), symptom)).toList();
+        }
         return possibleBugs().stream()
                 .filter(possible -> possible.needs().isKnown())
                 .map(possible ->
@@ -104,6 +111,15 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
                                 .findFirst())
                 .map(Evidence::sentence)
                 .orElseGet(() -> finding().verdict().sentence());
+    }
+
+    /// Empty unless the serial check has found it.
+    public Optional<Anomaly> anomaly() {
+        return evidence()
+                .flatMap(evidence ->
+                        Anomaly.allIn(judgement).stream()
+                                .filter(anomaly -> anomaly.site().equals(evidence.site()))
+                                .findFirst());
     }
 
     Finding finding() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.results.record.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,10 @@ public record ShardFile(String command, Shard shard, JsonNode work, JsonNode res
     /// What the names of these files look like.
     public static final String NAME = ".+-\\d+-of-\\d+\\.json";
 
+    /// Version 1 did not have the field, and its searches have no list of experiments.
+    private static final int VERSION = 2;
+
+    private static final String VERSION_FIELD = "formatVersion";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     public static ShardFile of(String command, Shard shard, Object work, Object results) {
@@ -30,7 +35,9 @@ public record ShardFile(String command, Shard shard, JsonNode work, JsonNode res
     public Path write(Path folder, String title) throws IOException {
         Files.createDirectories(folder);
         Path file = folder.resolve("%s-%s-of-%s.json".formatted(title, shard.number(), shard.of()));
-        Folders.replaceFile(file, JSON.writeValueAsString(this));
+        ObjectNode json = JSON.createObjectNode().put(VERSION_FIELD, VERSION);
+        json.setAll(JSON.<ObjectNode>valueToTree(this));
+        Folders.replaceFile(file, json.toString());
         return file;
     }
 
@@ -39,11 +46,18 @@ public record ShardFile(String command, Shard shard, JsonNode work, JsonNode res
     /// @throws IOException if it cannot be read, or was not written by [#write]
     public static ShardFile read(Path file) throws IOException {
         try {
+            ObjectNode json = JSON.readValue(file.toFile(), ObjectNode.class);
+            int version = json.path(VERSION_FIELD).asInt(1);
+            if (version > VERSION) {
+                throw new IOException(
+                        "%s: a newer Ordeal wrote this, in version %s of the format; this one reads up to version %s"
+                                .formatted(file, version, VERSION));
+            }
             return JSON.readerFor(ShardFile.class)
                     .with(
                             DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
                             DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                    .readValue(file.toFile());
+                    .readValue(json);
         } catch (JsonProcessingException e) {
             throw new IOException(file + " is not the result of a shard", e);
         }

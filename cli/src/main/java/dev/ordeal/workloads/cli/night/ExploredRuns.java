@@ -127,10 +127,11 @@ record ExploredRuns(
                     command.title(space),
                     SearchShard.of(summary, directory));
         }
+        summary.rows().forEach(listener::note);
         summary.results().forEach((result, tries) -> turn.count(result, tries));
         // Triage may have taken the time of a search with findings.
         (summary.count(ExitCode.VIOLATED) > 0
-                        ? summary.whyIncomplete().or(summary::whySerialIsUndecided)
+                        ? summary.whyIncomplete().or(summary::whyUnaccounted)
                         : summary.whyUndecided())
                 .ifPresent(why -> turn.doubt(typed + ": " + why));
     }

@@ -185,8 +185,6 @@ public final class ExploreCommand extends OrdealCommand {
                                 master.campaign(), budget, shrinking(space, budget), mostTries);
             }
         }
-        SearchPage.read(journalDirectory(space, record.results()))
-                .ifPresent(page -> SearchText.printStatuses(page.tested(), messages));
         SearchText.print(summary, messages);
         known.notes().forEach(note -> messages.println("note: " + Printable.line(note)));
         messages.printf(

@@ -53,9 +53,6 @@ public final class SearchMerge {
         }
         SearchSummary summary = merged.finish(campaign.missing());
         SearchText.print(summary, out);
-        if (!summary.discoveries().isEmpty()) {
-            SearchText.printBounds(summary, out);
-        }
         out.println("search report: " + merged.pageFile());
         return summary;
     }

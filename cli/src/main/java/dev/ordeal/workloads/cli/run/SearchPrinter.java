@@ -21,6 +21,7 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
 
     private final PrintWriter messages;
     private final ProgressLine line;
+    private boolean hasFound;
 
     SearchPrinter(RecordOptions record, boolean keepGoing) {
 
@@ -73,7 +74,11 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
     public void found(Confirmed finding) {
         RunDirectory run = finding.directory();
         line.close();
-        record.printViolation(finding.judged(), run);
+        // One run may confirm several bugs. The summary names the records of the milder ones.
+        if (keepGoing || !hasFound) {
+            record.printViolation(finding.judged(), run);
+        }
+        hasFound = true;
         if (record.verbose()) {
             messages.println("to shrink it further: " + Program.command("shrink", run.plan()));
             Inevitability.read(run).ifPresent(this::print);

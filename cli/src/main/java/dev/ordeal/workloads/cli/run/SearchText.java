@@ -2,9 +2,8 @@ package dev.ordeal.workloads.cli.run;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.results.record.StoredJson;
-import dev.ordeal.results.report.StatusCounts;
-import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.workloads.search.guided.Reach;
 import dev.ordeal.workloads.search.guided.SearchBounds;
 import dev.ordeal.workloads.search.guided.SearchSummary;
@@ -21,6 +20,7 @@ import java.util.stream.Stream;
 final class SearchText {
     private static final String BARS = "▁▂▃▄▅▆▇█";
     private static final int MOST_DOUBTS = 5;
+    private static final int MAX_GOALS = 8;
 
     private SearchText() {}
 
@@ -55,23 +55,20 @@ final class SearchText {
                         out.printf("  %s: %s%n", found.run(), Printable.line(found.label())));
         summary.known()
                 .forEach(found -> out.printf("  known: %s%n", Printable.line(found.label())));
-        if (summary.discoveries().isEmpty() && summary.tries() > 0) {
-            print(summary.reach(), out);
-            printBounds(summary, out);
-            SearchBounds bounds = summary.bounds();
-            printCurve(summary.curve(), bounds != null && !bounds.grid().isEmpty(), out);
-        } else if (summary.bounds() != null && summary.bounds().serial() != null) {
-            summary.bounds()
-                    .serial()
-                    .sentences()
-                    .forEach(sentence -> out.println(Printable.line(sentence)));
-        }
-    }
-
-    static void printBounds(SearchSummary summary, PrintWriter out) {
         SearchBounds bounds = summary.bounds();
-        if (bounds != null) {
-            bounds.sentences().forEach(sentence -> out.println(Printable.line(sentence)));
+        boolean isApplication = bounds != null && !bounds.grid().isEmpty();
+        if (summary.tries() > 0) {
+            summary.rows().forEach(row -> out.println(Printable.line(row)));
+        }
+        if (summary.discoveries().isEmpty() && summary.tries() > 0) {
+            Map<String, Boolean> goals = new TreeMap<>(summary.reach().expected());
+            if (!isApplication) {
+                goals.putAll(summary.reach().milestones());
+                print(summary.reach(), out);
+                printCurve(summary.curve(), out);
+            }
+            printGoals("Reached: ", goals, true, out);
+            printGoals("Not reached: ", goals, false, out);
         }
     }
 
@@ -85,24 +82,18 @@ final class SearchText {
                                         Locale.ROOT,
                                         "; a failover took %.2f s",
                                         reach.electionNanos() / 1e9)));
-        out.println("Faults: " + listed(those(reach.faults(), true)));
-        out.println(
-                "Kinds of events: "
-                        + listed(
-                                reach.events().entrySet().stream()
-                                        .map(kinds -> kinds.getValue() + " " + kinds.getKey())));
-        Map<String, Boolean> goals = new TreeMap<>(reach.milestones());
-        goals.putAll(reach.expected());
-        those(reach.faults(), false)
-                .forEach(kind -> goals.put("the fault " + kind + " took effect", false));
-        those(goals, true).forEach(what -> out.println("Reached: " + Printable.line(what)));
-        those(goals, false).forEach(what -> out.println("Not reached: " + Printable.line(what)));
     }
 
-    private static Stream<String> those(Map<String, Boolean> goals, boolean reached) {
-        return goals.entrySet().stream()
-                .filter(goal -> goal.getValue() == reached)
-                .map(Map.Entry::getKey);
+    private static void printGoals(
+            String heading, Map<String, Boolean> goals, boolean reached, PrintWriter out) {
+        List<String> names =
+                goals.entrySet().stream()
+                        .filter(goal -> goal.getValue() == reached)
+                        .map(Map.Entry::getKey)
+                        .toList();
+        if (!names.isEmpty()) {
+            out.println(heading + Printable.line(Descriptions.firstOf(names, MAX_GOALS, "; ")));
+        }
     }
 
     private static String listed(Stream<?> items) {
@@ -110,31 +101,19 @@ final class SearchText {
         return list.isEmpty() ? "none" : list;
     }
 
-    private static void printCurve(List<Integer> curve, boolean isApplication, PrintWriter out) {
+    private static void printCurve(List<Integer> curve, PrintWriter out) {
         int total = curve.getLast();
         StringBuilder bars = new StringBuilder();
         curve.forEach(count ->
                 bars.append(BARS.charAt(count * (BARS.length() - 1) / Math.max(1, total))));
         int late = total - curve.get(curve.size() / 2 - 1);
-        String whenFlat =
-                isApplication
-                        ? "more time would try other combinations, and longer faults"
-                        : "more time would mostly repeat what was covered; add settings or chores to reach new states";
         String advice =
                 50 * late > total
                         ? "coverage is still growing, so a larger --budget would help"
-                        : whenFlat;
+                        : "more time would mostly repeat what was covered; add settings or chores to reach new states";
         out.printf(
                 "Behaviours: %s %s, of which %s were found in the second half: %s%n",
                 bars, total, late, advice);
-    }
-
-    static void printStatuses(SearchPage.Tested tested, PrintWriter out) {
-        List<String> lines = tested.statuses().lines();
-        if (!lines.isEmpty()) {
-            out.println(StatusCounts.HEADING + ", in all tries:");
-            lines.forEach(out::println);
-        }
     }
 
     static String verdict(SearchSummary summary) {

@@ -2,7 +2,7 @@ package dev.ordeal.workloads.cli.terminal;
 
 import java.io.PrintWriter;
 
-/// Shows the progress of a command: on a terminal one line that is updated, elsewhere a new line every few seconds.
+/// Shows the progress of a command: on a terminal one line that is updated, elsewhere a new line every ten seconds.
 public final class ProgressLine implements AutoCloseable {
     private static final int COLUMNS = 80;
 
@@ -16,7 +16,7 @@ public final class ProgressLine implements AutoCloseable {
     }
 
     public long intervalNanos() {
-        return watched ? 200_000_000L : 5_000_000_000L;
+        return watched ? 200_000_000L : 10_000_000_000L;
     }
 
     public boolean isDue() {

@@ -100,7 +100,7 @@ final class EpisodeSearchIT {
     void episodesShareTheKeysOfAnApplicationThatKnowsNoOthers() throws IOException {
         assertThat(exploreLists(2, "fixed-keys", "--faults hold --tries 2"))
                 .contains("a new key does not behave like the first ones", "2 valid")
-                .doesNotContain("not reached");
+                .doesNotContain("not comparable");
     }
 
     @Test
@@ -110,7 +110,14 @@ final class EpisodeSearchIT {
 
     @Test
     void aPrimaryThatWaitsForItsReplicaLosesNothing() throws IOException {
-        assertThat(exploreSentinel(2, 1)).contains("2 valid", "Longest fault: 90 s");
+        assertThat(exploreSentinel(2, 1)).contains("2 valid");
+        assertThat(
+                        SearchPage.read(
+                                        Folders.list(directory.resolve("results/searches"))
+                                                .getFirst())
+                                .orElseThrow()
+                                .bounds())
+                .anyMatch(bound -> bound.startsWith("Longest fault: 90 s"));
     }
 
     private String exploreSentinel(int exitCode, int copies) throws IOException {

@@ -2,6 +2,8 @@ package dev.ordeal.workloads.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.site.SearchPage;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -105,9 +107,15 @@ final class HttpApiIT {
 
         assertThat(printed)
                 .containsOnlyOnce("got HTTP 500 (upload)")
-                .containsSubsequence(
-                        "KeyError: 'thumbnail'",
-                        "How the application answered, in all tries",
-                        "× 500");
+                .contains("KeyError: 'thumbnail'");
+        assertThat(
+                        SearchPage.read(
+                                        Folders.list(directory.resolve("results/searches"))
+                                                .getFirst())
+                                .orElseThrow()
+                                .tested()
+                                .statuses()
+                                .lines())
+                .anyMatch(line -> line.contains("× 500"));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.results.record.Folders;
 import dev.ordeal.workloads.search.serial.SerialSearch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,10 @@ final class SerialSearchIT {
         String sentence = "both accepted: after redeem + redeem";
 
         assertThat(service.ordeal(1, EXPLORE + "--tries 8"))
-                .contains(sentence, "HTTP 200 and HTTP 409", "accept: {redeem + redeem: answers}");
+                .contains(
+                        sentence,
+                        "HTTP 200 and HTTP 409",
+                        "accept: {redeem + redeem (identical): answers}");
         assertThat(directory.resolve("results/latest/finding.md"))
                 .content()
                 .contains("It fails if a second `redeem` runs while the first is held up before")
@@ -57,6 +61,36 @@ final class SerialSearchIT {
         generate(3, "none");
         renameDatabase();
         assertThat(service.ordeal(0, RETEST)).contains("not found again in 2 tries");
+    }
+
+    @Test
+    void oneRunConfirmsAMildAndAGraveBugOfOnePairAndTheIdOf030MatchesBoth() throws IOException {
+        DescribedService service = new DescribedService(directory);
+        service.write(
+                "seats.py",
+                """
+                name: app
+                services: {api: {start: [python3, seats.py, "{data}"], ports: {client: 8000}}}
+                serial: true
+                settle: 1s
+                operations:
+                  book: {steps: [{http: GET /guest, keep: {guest: /id}}, {http: "PUT /{key}/{guest}", refused: [409]}]}
+                  room: {at: end, http: "GET /{key}"}
+                """);
+        String grave = "book#2 + book#2 (at the limit): both accepted in room/taken";
+        String mild = "book#2 + book#2 (identical): both accepted in answers";
+
+        assertThat(service.ordeal(1, EXPLORE + "--tries 2"))
+                .containsSubsequence("unconfirmed: ", "room/taken is 3", grave, mild);
+        assertThat(Folders.list(directory.resolve("results/runs"))).hasSize(2);
+        assertThat(service.ordeal(1, "replay DIR/results/latest/plan.json --results DIR/replayed"))
+                .contains("the replay is the same as the recorded run", "(at the limit)")
+                .doesNotContain("(identical)");
+        assertThat(service.ordeal(1, EXPLORE + "--tries 2 --resume"))
+                .contains(grave, mild)
+                .doesNotContain("unconfirmed");
+        assertThat(service.ordeal(2, EXPLORE + "--tries 2 --known fc068fa357"))
+                .contains("known as fc068fa357: " + grave, "known as fc068fa357: " + mild);
     }
 
     @Test

@@ -7,8 +7,10 @@ import dev.ordeal.virtual.protocol.Access;
 import dev.ordeal.virtual.protocol.CallEffect;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.search.Rng;
-import dev.ordeal.workloads.search.application.Passes.Status;
 import dev.ordeal.workloads.search.application.Passes.Turn;
+import dev.ordeal.workloads.search.experiment.EarlierSearches;
+import dev.ordeal.workloads.search.experiment.ExperimentList;
+import dev.ordeal.workloads.search.experiment.ListedExperiment;
 import dev.ordeal.workloads.search.guided.Space;
 import dev.ordeal.workloads.search.trace.Role;
 import dev.ordeal.workloads.workload.DescribedWorkload;
@@ -107,7 +109,13 @@ final class PassesTest {
                         Map.of("web", List.of(), "db", List.of("web")),
                         Map.of("web", List.of("db"), "db", List.of("web")),
                         new Profile.Costs(100_000, 20_000, 1_000, 100));
-        return new Passes(profile, Calibration.ASSUMED, spec, Space.defaultFaults(spec), share);
+        return new Passes(
+                profile,
+                Calibration.ASSUMED,
+                spec,
+                Space.defaultFaults(spec),
+                share,
+                new ExperimentList(EarlierSearches.NONE, List.of()));
     }
 
     private static EpisodeResults reaching(int episodes) {
@@ -117,7 +125,7 @@ final class PassesTest {
     private List<Turn> planFirstPass(Passes passes) {
         List<Turn> turns = new ArrayList<>();
         while (passes.hasUnplannedFirstPass()) {
-            turns.add(passes.takeTurn(rng).orElseThrow());
+            turns.add(passes.takeTurn(rng, Passes.STARTS_PER_TRY).orElseThrow());
         }
         return turns;
     }
@@ -175,12 +183,13 @@ final class PassesTest {
     @Test
     void theCostOfATryIncludesItsStart() throws IOException {
         Passes passes = passes(Share.ALL);
-        long whole = passes.remainingCost();
+        double whole = passes.remainingCost();
         Turn overlaps = planFirstPass(passes).getFirst();
 
         passes.learn(overlaps, reaching(overlaps.experiments().size()), true, false);
 
-        assertThat(passes.spentCost()).isEqualTo(100_000 + 3_000L * overlaps.experiments().size());
+        assertThat(passes.spentCost())
+                .isEqualTo((100_000 + 3_000.0 * overlaps.experiments().size()) / 100_000);
         assertThat(passes.remainingCost()).isLessThan(whole);
     }
 
@@ -227,7 +236,10 @@ final class PassesTest {
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.concat(firstIds.stream().skip(2), ids(List.of(second)).stream())
                                 .toList());
-        assertThat(passes.statuses()).filteredOn(status -> status.tries() > 0).hasSize(2);
+        assertThat(passes.experiments())
+                .map(passes::listed)
+                .filteredOn(ListedExperiment::hasResult)
+                .hasSize(2);
     }
 
     @Test
@@ -244,10 +256,11 @@ final class PassesTest {
         }
 
         assertThat(passes.hasUnplannedFirstPass()).isFalse();
-        assertThat(passes.statuses())
-                .filteredOn(Status::isOfFirstPass)
+        assertThat(passes.experiments())
+                .map(passes::listed)
+                .filteredOn(listed -> listed.kind() == ListedExperiment.Kind.FAULT)
                 .isNotEmpty()
-                .allMatch(status -> status.isUnreached() && status.tries() == 0);
+                .allMatch(listed -> listed.state() == ListedExperiment.State.NOT_COMPARABLE);
     }
 
     @Test
@@ -274,7 +287,8 @@ final class PassesTest {
     void shardsSplitTheFirstPass() throws IOException {
         List<String> together = new ArrayList<>();
         for (int shard = 0; shard < 4; shard++) {
-            List<String> own = ids(planFirstPass(passes(new Share(shard, 4, Map.of()))));
+            List<String> own =
+                    ids(planFirstPass(passes(new Share(shard, 4, EarlierSearches.NONE))));
             assertThat(own).isNotEmpty();
             together.addAll(own);
         }

@@ -18,6 +18,7 @@ import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -186,7 +187,7 @@ final class GuidedPlansTest {
     void theMostSeriousFindingsComeFirstAlsoInTheFileOfAShard() {
         List<Discovery> found =
                 Stream.of(Anomaly.Kind.WRONG_STATE, Anomaly.Kind.LOST_UPDATE, null)
-                        .map(kind -> new Discovery(1, "", "", "", 0, false, null, kind))
+                        .map(kind -> new Discovery(1, "", "", "", 0, false, null, kind, false))
                         .toList();
         Reach reach = summary(1, "", true, /* interrupted= */ false).reach();
         SearchSummary summary =
@@ -207,6 +208,21 @@ final class GuidedPlansTest {
                                 .results(SearchSummary.class)
                                 .discoveries())
                 .isEqualTo(found.reversed());
+    }
+
+    @Test
+    void aShardFileWithoutAVersionIsReadAndANewerOneRefused(@TempDir Path folder)
+            throws IOException {
+        ShardFile shard = ShardFile.of("explore", new Shard(1, 2), "work", "results");
+        Path file = shard.write(folder, "search");
+        String json = Files.readString(file);
+
+        assertThat(
+                        ShardFile.read(
+                                Files.writeString(file, json.replace("\"formatVersion\":2,", ""))))
+                .isEqualTo(shard);
+        Files.writeString(file, json.replace("\"formatVersion\":2", "\"formatVersion\":3"));
+        assertThatThrownBy(() -> ShardFile.read(file)).hasMessageContaining("a newer Ordeal");
     }
 
     @Test

@@ -8,6 +8,8 @@ import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.search.coverage.Corpus;
 import dev.ordeal.workloads.search.coverage.Feature;
+import dev.ordeal.workloads.search.experiment.EarlierSearches;
+import dev.ordeal.workloads.session.ProgramFingerprints;
 import dev.ordeal.workloads.triage.KnownBugs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +18,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,7 +94,7 @@ final class JournalTest {
         Path project = Path.of("src/test/resources/released/365a9e97/programs");
         String system = project.resolve("store/ordeal.yaml").toString();
         String run = "moved/runs/20261230-225943-my-store-register-partition";
-        Discovery finding = new Discovery(1, "", "", run, 0, false, null, null);
+        Discovery finding = new Discovery(1, "", "", run, 0, false, null, null, false);
 
         assertThat(finding.identified(project.resolve("night"), system).label())
                 .endsWith("my-store: linearizable register: stale read, needs a delay");
@@ -133,16 +134,10 @@ final class JournalTest {
                                 5,
                                 new Planner(space()).draw(0))));
         Path file = directory.resolve("corpus.json.gz");
-        CorpusFile.write(
-                file,
-                corpus,
-                Map.of("web|call COMMIT|kill", 1, "web|call COMMIT|pause", 0),
-                space());
+        CorpusFile.write(file, corpus, EarlierSearches.NONE, ProgramFingerprints.NONE, space());
 
         Corpus next = new Corpus();
-        assertThat(CorpusFile.load(file, next, space()))
-                .endsWith("1 plan, and 1 combination that earlier searches have tried");
-        assertThat(CorpusFile.finishedIn(file)).hasSize(2);
+        assertThat(CorpusFile.load(file, next, space())).endsWith("1 plan");
         assertThat(next.rarestPlans(9)).isEqualTo(corpus.rarestPlans(9));
 
         ExploredStore.in(directory, "tolerates: {kill: false}");

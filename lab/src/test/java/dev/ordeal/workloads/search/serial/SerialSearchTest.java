@@ -2,236 +2,139 @@ package dev.ordeal.workloads.search.serial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checker.serial.Anomaly;
-import dev.ordeal.checker.serial.PairResult;
-import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.SerialCheck;
-import dev.ordeal.checker.serial.SerialHistory;
-import dev.ordeal.nemesis.system.OwnLoad;
-import dev.ordeal.workloads.plan.Episode;
-import dev.ordeal.workloads.plan.RunSpec;
-import dev.ordeal.workloads.workload.DescribedWorkload;
+import dev.ordeal.workloads.search.experiment.EarlierSearches;
+import dev.ordeal.workloads.search.experiment.ExperimentList;
+import dev.ordeal.workloads.search.serial.ModelService.Behaviour;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// Which tries follow from which results. The operations `like` and `tag` change different reads, and each has two writes.
+/// Which runs follow from which results.
 final class SerialSearchTest {
     private static final String LIKES = "like + like";
+    private static final String MIXED = "like + tag";
     private static final String TAGS = "tag + tag";
-    private static final String FIRST_WRITE = "call UPDATE items";
-    private static final String SECOND_WRITE = "call INSERT events";
 
     @TempDir private Path directory;
 
-    /// The races of each try after the survey.
-    private final List<List<Episode>> tries = new ArrayList<>();
+    private final Map<List<String>, Behaviour> behaviours = new HashMap<>();
+    private final ModelService service =
+            new ModelService((pair, call) ->
+                    behaviours.getOrDefault(List.of(pair, call), Behaviour.CORRECT));
 
-    private Predicate<Episode> isMissed = race -> false;
-    private Predicate<String> isOwnPair = pair -> true;
+    /// The pairs of each, in their order.
+    private final List<List<String>> confirmations = new ArrayList<>();
 
-    /// The anomaly of a race, given whether its try is a confirmation.
-    private BiFunction<Episode, Boolean, Optional<Anomaly.Kind>> anomalyOf =
-            (race, confirms) -> Optional.empty();
+    private EarlierSearches earlier = EarlierSearches.NONE;
+
+    private void at(String pair, int write, Behaviour behaviour) {
+        behaviours.put(List.of(pair, ModelService.WRITES.get(write)), behaviour);
+    }
 
     private SerialSummary search() throws IOException {
-        SerialSearch search = new SerialSearch(spec(), List.of(), isOwnPair);
-        search.learn(0, surveyed(search.assign(0).orElseThrow()));
-        for (int index = 1; !search.isFinished(); index++) {
-            search.learn(index, run(search.assign(index).orElseThrow()));
+        ExperimentList list = new ExperimentList(earlier, List.of());
+        SerialSearch search =
+                new SerialSearch(
+                        ModelService.describe(directory, List.of("like", "tag")),
+                        List.of(),
+                        pair -> true,
+                        list);
+        while (search.hasTurn()) {
+            SerialSearch.Turn turn = search.takeTurn();
+            search.learn(turn, service.run(turn.episodes()));
+            while (search.nextConfirmation().isPresent()) {
+                turn = search.nextConfirmation().orElseThrow();
+                confirmations.add(
+                        ModelService.testsIn(turn.episodes()).stream()
+                                .map(ModelService::pair)
+                                .distinct()
+                                .toList());
+                search.learnConfirmation(turn.experiments(), service.run(turn.episodes()));
+            }
         }
-        return search.summary();
-    }
-
-    private RunSpec spec() throws IOException {
-        Path file =
-                Files.writeString(
-                        directory.resolve("ordeal.yaml"),
-                        """
-                        services:
-                          db: {start: [sleep, "1"], ports: [5000]}
-                          api: {start: [sleep, "1"], ports: {client: 8000}}
-                        serial: true
-                        operations:
-                          like: {http: "POST /{key}/likes"}
-                          tag: {http: "POST /{key}/tags/{value}"}
-                          item: {http: "GET /{key}", at: end}
-                        """);
-        return new RunSpec(
-                new DescribedWorkload(OwnLoad.OPERATIONS, null, 1),
-                file.toString(),
-                List.of(),
-                Duration.ofSeconds(5),
-                1,
-                2,
-                10,
-                40,
-                2,
-                Duration.ofSeconds(1),
-                RunSpec.ClusterKind.VIRTUAL,
-                null,
-                true,
-                false);
-    }
-
-    private static SerialLesson surveyed(List<Episode> episodes) {
-        List<StrikePoints.Point> holds =
-                Stream.of(FIRST_WRITE, SECOND_WRITE)
-                        .map(event -> new StrikePoints.Point("api", event, 1, 0))
-                        .toList();
-        StrikePoints trace = new StrikePoints(holds, List.of(), true, 1);
-        Map<String, SerialLesson.Sample> samples =
-                episodes.stream()
-                        .filter(episode -> episode.first() != null)
-                        .collect(
-                                Collectors.toMap(
-                                        Episode::key,
-                                        episode ->
-                                                new SerialLesson.Sample(
-                                                        new SerialHistory.Effect(
-                                                                List.of(pair(episode)), false, ""),
-                                                        trace)));
-        return new SerialLesson("", List.of(), samples, Map.of());
-    }
-
-    private SerialLesson run(List<Episode> episodes) {
-        boolean confirms = !with(Purpose.CONTROL, episodes).isEmpty();
-        List<Episode> races = with(Purpose.RACE, episodes);
-        tries.add(races);
-        List<PairResult> results =
-                races.stream()
-                        .map(SerialSearchTest::pair)
-                        .distinct()
-                        .map(pair ->
-                                result(
-                                        races.stream()
-                                                .filter(race -> pair(race).equals(pair))
-                                                .toList(),
-                                        confirms))
-                        .toList();
-        return new SerialLesson("", results, Map.of(), Map.of());
-    }
-
-    /// Each anomaly is in the same field. A confirmation that does not show it takes that field for noise.
-    private PairResult result(List<Episode> races, boolean confirms) {
-        String pair = pair(races.getFirst());
-        Predicate<Episode> isWrong =
-                isMissed.negate().and(race -> anomalyOf.apply(race, confirms).isPresent());
-        List<Anomaly> anomalies =
-                races.stream()
-                        .filter(isWrong)
-                        .limit(1)
-                        .map(race ->
-                                new Anomaly(
-                                        pair,
-                                        "item/n",
-                                        anomalyOf.apply(race, confirms).orElseThrow(),
-                                        confirms,
-                                        keys(races, isWrong),
-                                        "",
-                                        List.of(),
-                                        List.of(),
-                                        List.of(new Anomaly.Row("item/n", List.of("2", "2", "1")))))
-                        .toList();
-        return new PairResult(
-                pair,
-                keys(races, race -> true),
-                keys(races, isMissed.or(isWrong).negate()),
-                keys(races, isMissed),
-                anomalies,
-                "",
-                confirms ? List.of("item/n") : List.of(),
-                List.of(),
-                List.of());
-    }
-
-    private static List<String> keys(List<Episode> races, Predicate<Episode> filter) {
-        return races.stream().filter(filter).map(Episode::key).toList();
-    }
-
-    private static List<Episode> with(Purpose purpose, List<Episode> episodes) {
-        return episodes.stream().filter(one -> one.purpose().equals(purpose.label())).toList();
-    }
-
-    private static String pair(Episode episode) {
-        String operation = Objects.requireNonNull(episode.first()).operation().f();
-        return SerialCheck.pairName(operation, operation);
-    }
-
-    private static boolean is(Episode race, String pair, String heldCall) {
-        return pair(race).equals(pair)
-                && Objects.requireNonNull(race.strike().orElseThrow().trigger())
-                        .event()
-                        .equals(heldCall);
-    }
-
-    @Test
-    void aMissedHoldIsPlannedAgainAndMayThenShowABug() throws IOException {
-        isMissed = race -> tries.size() == 1 && is(race, LIKES, SECOND_WRITE);
-        anomalyOf =
-                (race, confirms) ->
-                        Optional.of(Anomaly.Kind.LOST_UPDATE)
-                                .filter(kind -> is(race, LIKES, SECOND_WRITE));
-
-        SerialSummary summary = search();
-
-        assertThat(tries.get(1)).singleElement().matches(race -> is(race, LIKES, SECOND_WRITE));
-        assertThat(summary.violated()).containsExactly(LIKES);
-        assertThat(summary.passed()).containsExactly(TAGS);
+        earlier = earlier.then(list.account());
+        return SerialSummary.of(list.account());
     }
 
     @Test
     void aHoldThatIsMissedTwiceKeepsItsPairFromPassing() throws IOException {
-        isMissed = race -> is(race, LIKES, SECOND_WRITE);
+        at(LIKES, 1, Behaviour.MISSED);
 
         SerialSummary summary = search();
 
-        assertThat(tries).hasSize(2);
-        assertThat(summary.passed()).containsExactly(TAGS);
+        assertThat(summary.passed()).containsExactly(TAGS, MIXED);
         assertThat(summary.notCompared())
                 .singleElement()
-                .matches(gap -> gap.name().equals(LIKES) && gap.why().contains(SECOND_WRITE));
+                .matches(gap -> gap.name().equals(LIKES) && gap.why().contains("INSERT events"));
     }
 
     @Test
     void noiseAtOneHoldHidesNoBugAtAnother() throws IOException {
-        anomalyOf =
-                (race, confirms) ->
-                        Optional.of(Anomaly.Kind.WRONG_STATE)
-                                .filter(kind -> !confirms || is(race, LIKES, SECOND_WRITE));
+        at(LIKES, 0, Behaviour.FLICKERS);
+        at(LIKES, 2, Behaviour.LOSES_UPDATE);
 
-        SerialSummary summary = search();
-
-        assertThat(summary.violated()).containsExactly(LIKES);
-        assertThat(summary.passed()).containsExactly(TAGS);
+        assertThat(search().violated()).containsExactly(LIKES);
     }
 
     @Test
-    void eachFindingIsConfirmedOnceAndTheMostSeriousFirst() throws IOException {
-        anomalyOf =
-                (race, confirms) ->
-                        Optional.of(
-                                pair(race).equals(TAGS)
-                                        ? Anomaly.Kind.DUPLICATE
-                                        : Anomaly.Kind.WRONG_STATE);
+    void oneRunConfirmsAllAnomaliesTheGravestOfEachFieldFirst() throws IOException {
+        at(LIKES, 0, Behaviour.DUPLICATES);
+        at(MIXED, 0, Behaviour.LOSES_UPDATE);
+        at(TAGS, 0, Behaviour.LOSES_UPDATE);
 
-        search();
+        assertThat(search().violated()).hasSize(3);
+        assertThat(confirmations).containsExactly(List.of(MIXED, LIKES, TAGS));
+    }
 
-        assertThat(tries.subList(1, tries.size()))
-                .map(races -> pair(races.getFirst()))
-                .containsExactly(TAGS, LIKES);
+    @ParameterizedTest
+    @CsvSource({
+        "FLICKERS, 3 repetitions did not show it",
+        "VARIES_IN_CONTROL, if the requests do not overlap"
+    })
+    void anExplainedAnomalyEndsAsANote(Behaviour behaviour, String reason) throws IOException {
+        at(LIKES, 0, behaviour);
+
+        SerialSummary summary = search();
+
+        assertThat(summary.notes()).singleElement().asString().contains("item/n is 1", reason);
+        assertThat(summary.whyUndecided()).isEmpty();
+    }
+
+    @Test
+    void aControlExplainsNoOtherField() throws IOException {
+        at(LIKES, 0, Behaviour.VARIES_IN_CONTROL);
+        at(LIKES, 1, Behaviour.DUPLICATES);
+
+        assertThat(search().violated()).containsExactly(LIKES);
+    }
+
+    @Test
+    void aConfirmationThatMeetsARateLimitIsRepeatedSlowly() throws IOException {
+        at(LIKES, 0, Behaviour.RATE_LIMITED);
+
+        assertThat(search().violated()).containsExactly(LIKES);
+        assertThat(confirmations).hasSize(2);
+    }
+
+    @Test
+    void anAnomalyThatCannotBeRepeatedStaysOpenUntilALaterSearchCan() throws IOException {
+        at(LIKES, 0, Behaviour.ELUSIVE);
+        assertThat(search().whyUndecided()).contains("item/n is 1", "did not take effect");
+
+        at(LIKES, 0, Behaviour.CORRECT);
+        assertThat(search().notes())
+                .singleElement()
+                .asString()
+                .contains("item/n is 1", "did not show it");
     }
 
     @Test
@@ -239,15 +142,5 @@ final class SerialSearchTest {
         assertThat(Stream.of("add", "buy", "close", "edit", "like", "move", "pay", "tag"))
                 .map(name -> SerialSearch.shardOf(SerialCheck.pairName(name, name), 2))
                 .contains(0, 1);
-    }
-
-    @Test
-    void shardsShareThePairs() throws IOException {
-        isOwnPair = LIKES::equals;
-        SerialSummary first = search();
-        isOwnPair = TAGS::equals;
-
-        assertThat(first.passed()).containsExactly(LIKES);
-        assertThat(first.plus(search()).passed()).containsExactly(LIKES, TAGS);
     }
 }

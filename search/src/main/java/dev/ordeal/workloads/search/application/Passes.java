@@ -5,6 +5,10 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.application.Experiment.Group;
 import dev.ordeal.workloads.search.application.Ranking.Rank;
+import dev.ordeal.workloads.search.experiment.ExperimentList;
+import dev.ordeal.workloads.search.experiment.ListedExperiment;
+import dev.ordeal.workloads.search.experiment.ListedExperiment.Kind;
+import dev.ordeal.workloads.search.experiment.ListedExperiment.State;
 import dev.ordeal.workloads.search.trace.Role;
 import dev.ordeal.workloads.workload.DescribedWorkload;
 import java.util.ArrayList;
@@ -18,16 +22,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
-/// Hands out the [Experiment]s of a search try by try, and counts what has become of them. The first pass has each promising one once.
+/// Hands out the [Experiment]s of a search try by try, and enters their results into the list. The first pass has each promising one once.
 /// Later passes add the others, and repeat all in other forms.
 public final class Passes {
-    /// After so many episodes that did not count, an experiment leaves the first pass.
-    private static final int MAX_MISSES = 2;
-
     /// The episodes of a try may cost this many times its start.
-    private static final long STARTS_PER_TRY = 8;
+    public static final long STARTS_PER_TRY = 8;
 
     private static final int MIN_RISKY_RESTARTS = 3;
     private static final int MIN_EPISODES = 12;
@@ -39,36 +39,26 @@ public final class Passes {
     /// The experiments of one try.
     public record Turn(List<Experiment> experiments, boolean isOfFirstPass) {}
 
-    /// What has become of an experiment.
-    ///
-    /// @param tries the episodes that reached their event, in tries with a verdict
-    /// @param violations how many of those tries were violated, by this or another of their episodes
-    /// @param isUnreached whether it has left the first pass without such an episode
-
-    public record Status(
-            Experiment experiment,
-            boolean isOfFirstPass,
-            int tries,
-            int violations,
-            boolean isUnreached) {}
-
-    private static final class Counts {
+    /// The place of an experiment in the schedule.
+    private static final class Slot {
+        final String id;
         final Rank rank;
-        int planned;
-        int finished;
-        int violated;
-        int missed;
 
-        Counts(Rank rank) {
+        /// In how many tries that have not ended.
+        int planned;
+
+        Slot(String id, Rank rank) {
+            this.id = id;
             this.rank = rank;
         }
     }
 
+    private final ExperimentList list;
     private final Profile profile;
     private final Ranking ranking;
     private final Share share;
     private final Set<Site> sites = new HashSet<>();
-    private final Map<Experiment, Counts> all = new LinkedHashMap<>();
+    private final Map<Experiment, Slot> all = new LinkedHashMap<>();
 
     /// By service, how often the system has not recovered from its restart.
     private final Map<String, Integer> endedTries = new HashMap<>();
@@ -84,7 +74,9 @@ public final class Passes {
             Calibration calibration,
             RunSpec spec,
             List<Fault> allowed,
-            Share share) {
+            Share share,
+            ExperimentList list) {
+        this.list = list;
         this.profile = profile;
         this.share = share;
         ranking =
@@ -95,12 +87,18 @@ public final class Passes {
                         spec.services());
         profile.points().forEach(point -> sites.add(point.site()));
         add(ranking.all(calibration.completed()));
+        list.endSurvey(Kind.FAULT);
     }
 
     private void add(Map<Experiment, Rank> ranks) {
         ranks.forEach((experiment, rank) -> {
             if (experiment.shard(share.shards()) == share.shard()) {
-                all.put(experiment, new Counts(rank));
+                all.put(experiment, new Slot(experiment.id(), rank));
+                list.add(
+                        experiment.id(),
+                        rank == Rank.LATER ? Kind.FURTHER_FAULT : Kind.FAULT,
+                        experiment.column().words(),
+                        List.of());
             }
         });
     }
@@ -121,56 +119,61 @@ public final class Passes {
     public boolean awaitsResultsOfFirstPass() {
         return !hasUnplannedFirstPass()
                 && all.entrySet().stream()
-                        .anyMatch(entry ->
-                                entry.getValue().planned > 0
-                                        && isOpen(entry.getKey(), entry.getValue()));
+                        .anyMatch(entry -> entry.getValue().planned > 0 && isOpen(entry.getKey()));
     }
 
     private boolean awaitsFirstPass(Experiment experiment) {
-        Counts counts = counts(experiment);
-        return counts.planned == 0 && isOpen(experiment, counts);
+        return slot(experiment).planned == 0 && isOpen(experiment);
     }
 
-    private boolean isOpen(Experiment experiment, Counts counts) {
-        return counts.rank != Rank.LATER
-                && counts.finished + earlier(experiment) == 0
-                && counts.missed < MAX_MISSES;
+    private boolean isOpen(Experiment experiment) {
+        return slot(experiment).rank != Rank.LATER && listed(experiment).state() == State.PENDING;
     }
 
     /// Empty if no fault is allowed.
-    public Optional<Turn> takeTurn(Rng rng) {
+    ///
+    /// @param starts how many times its start the episodes of the try may cost
+    public Optional<Turn> takeTurn(Rng rng, long starts) {
         boolean isOfFirstPass = hasUnplannedFirstPass();
         List<Experiment> queue = new ArrayList<>(all.keySet());
         queue.removeIf(experiment -> isOfFirstPass && !awaitsFirstPass(experiment));
         if (queue.isEmpty()) {
             return Optional.empty();
         }
+        // The longest untested choose the group, so that short nights get to all of them in turn.
+        int oldest = queue.stream().mapToInt(this::lastSearch).min().orElseThrow();
+        List<Experiment> due =
+                queue.stream()
+                        .filter(experiment -> !isOfFirstPass || lastSearch(experiment) == oldest)
+                        .toList();
         // What is left of the first pass is not worth a start for each group.
-        if (!isOfFirstPass || !queue.stream().allMatch(this::isLeftOver)) {
+        if (!isOfFirstPass || !due.stream().allMatch(this::isLeftOver)) {
             Group group =
                     nextGroup(
-                            queue.stream()
+                            due.stream()
                                     .filter(experiment -> !isOfFirstPass || !isLeftOver(experiment))
                                     .toList());
             queue.removeIf(experiment -> group(experiment) != group);
             boolean fillsTry =
                     queue.stream().filter(experiment -> !isLeftOver(experiment)).count()
                             >= MIN_EPISODES;
-            if (isOfFirstPass
-                    && fillsTry
-                    && cost(queue) > STARTS_PER_TRY / 2 * profile.costs().ofStart()) {
+            if (isOfFirstPass && fillsTry && cost(queue) > starts / 2 * profile.costs().ofStart()) {
                 queue.removeIf(this::isLeftOver);
             }
         }
         Collections.shuffle(queue, rng.random());
         queue.sort(
-                Comparator.comparingInt(this::round)
-                        .thenComparing(experiment -> share.earlier().containsKey(experiment.id()))
-                        .thenComparing(experiment -> counts(experiment).rank));
+                Comparator.<Experiment>comparingInt(
+                                experiment -> isOfFirstPass ? lastSearch(experiment) : 0)
+                        .thenComparingInt(this::round)
+                        .thenComparingInt(this::lastSearch)
+                        .thenComparing(experiment ->
+                                list.earlier.experiments().containsKey(slot(experiment).id))
+                        .thenComparing(experiment -> slot(experiment).rank));
         queue.removeAll(
                 queue.stream().filter(this::mayEndTry).skip(restartsPerEndedTry()).toList());
-        List<Experiment> taken = new ArrayList<>(queue.subList(0, affordable(queue)));
-        taken.forEach(experiment -> counts(experiment).planned++);
+        List<Experiment> taken = new ArrayList<>(queue.subList(0, affordable(queue, starts)));
+        taken.forEach(experiment -> slot(experiment).planned++);
         taken.sort(
                 Comparator.comparing(this::mayEndTry)
                         .thenComparing(Experiment::group)
@@ -179,7 +182,7 @@ public final class Passes {
     }
 
     private boolean isLeftOver(Experiment experiment) {
-        return counts(experiment).rank == Rank.THIRD || counts(experiment).missed > 0;
+        return slot(experiment).rank == Rank.THIRD || listed(experiment).misses() > 0;
     }
 
     private Group nextGroup(List<Experiment> waiting) {
@@ -204,7 +207,7 @@ public final class Passes {
         long finished =
                 all.keySet().stream()
                         .filter(this::mayEndTry)
-                        .mapToLong(experiment -> counts(experiment).finished)
+                        .mapToLong(experiment -> listed(experiment).runs())
                         .sum();
         return Math.max(
                 MIN_RISKY_RESTARTS,
@@ -232,17 +235,20 @@ public final class Passes {
 
     /// An experiment whose event seldom comes gets fewer turns.
     private int round(Experiment experiment) {
-        Counts counts = counts(experiment);
+        Slot slot = slot(experiment);
+        ListedExperiment listed = listed(experiment);
         int delay =
-                counts.rank != Rank.LATER
-                        ? 0
-                        : experiment.point().role() == Role.INCIDENTAL ? 2 : 1;
-        return delay + earlier(experiment) + counts.planned + counts.finished + 2 * counts.missed;
+                slot.rank != Rank.LATER ? 0 : experiment.point().role() == Role.INCIDENTAL ? 2 : 1;
+        return delay
+                + list.earlier.of(slot.id).passes()
+                + slot.planned
+                + listed.runs()
+                + 2 * listed.misses();
     }
 
     /// How many of the first fit into a try. A small rest is no reason for another start.
-    private int affordable(List<Experiment> queue) {
-        long budget = STARTS_PER_TRY * profile.costs().ofStart();
+    private int affordable(List<Experiment> queue, long starts) {
+        long budget = starts * profile.costs().ofStart();
         boolean hasSmallRest = cost(queue) <= budget + profile.costs().ofStart();
         int count = 0;
         for (long spent = 0;
@@ -283,58 +289,48 @@ public final class Passes {
             }
         }
         for (int number = 0; number < turn.experiments.size(); number++) {
-            Counts counts = counts(turn.experiments.get(number));
-            counts.planned--;
+            Slot slot = slot(turn.experiments.get(number));
+            slot.planned--;
             if (hasVerdict && results.reached().contains(number)) {
-                counts.finished++;
-                counts.violated += isViolated ? 1 : 0;
+                list.countRun(slot.id, isViolated);
             } else if (number < Math.max(1, results.begun())) {
-                counts.missed++;
+                list.countMiss(
+                        slot.id,
+                        hasVerdict
+                                ? "its episode did not reach the event"
+                                : "its try got no verdict");
             }
         }
     }
 
-    /// What the tries with episodes have cost so far, with their starts. It is an estimate, in system calls.
-    public long spentCost() {
-        return spentCost;
+    /// What the tries with episodes have cost so far. It is an estimate, in starts of the system.
+    public double spentCost() {
+        return inStarts(spentCost);
     }
 
     /// The same for the rest of the first pass, in which each group needs a start of its own.
-    public long remainingCost() {
-        List<Experiment> open =
-                all.keySet().stream()
-                        .filter(experiment -> isOpen(experiment, counts(experiment)))
-                        .toList();
-        return cost(open)
-                + open.stream().map(this::group).distinct().count() * profile.costs().ofStart();
+    public double remainingCost() {
+        List<Experiment> open = all.keySet().stream().filter(this::isOpen).toList();
+        return inStarts(cost(open)) + open.stream().map(this::group).distinct().count();
     }
 
-    public List<Status> statuses() {
-        List<Status> statuses = new ArrayList<>();
-        all.forEach((experiment, counts) ->
-                statuses.add(
-                        new Status(
-                                experiment,
-                                counts.rank != Rank.LATER && earlier(experiment) == 0,
-                                counts.finished,
-                                counts.violated,
-                                counts.finished == 0 && counts.missed >= MAX_MISSES)));
-        return statuses;
+    private double inStarts(long systemCalls) {
+        return (double) systemCalls / Math.max(1, profile.costs().ofStart());
     }
 
-    /// What a later search needs as [Share#earlier].
-    public Map<String, Integer> finishedCounts() {
-        Map<String, Integer> finished = new TreeMap<>(share.earlier());
-        all.forEach((experiment, counts) ->
-                finished.merge(experiment.id(), counts.finished, Integer::sum));
-        return finished;
+    public List<Experiment> experiments() {
+        return List.copyOf(all.keySet());
     }
 
-    private int earlier(Experiment experiment) {
-        return share.earlier().getOrDefault(experiment.id(), 0);
+    public ListedExperiment listed(Experiment experiment) {
+        return list.get(slot(experiment).id);
     }
 
-    private Counts counts(Experiment experiment) {
+    private int lastSearch(Experiment experiment) {
+        return list.earlier.of(slot(experiment).id).lastSearch();
+    }
+
+    private Slot slot(Experiment experiment) {
         return Objects.requireNonNull(all.get(experiment));
     }
 }

@@ -1,12 +1,16 @@
 package dev.ordeal.workloads.search.application;
 
-import java.util.Map;
+import dev.ordeal.workloads.search.experiment.EarlierSearches;
+import java.util.Objects;
 
 /// The experiments that are left to one search.
 ///
 /// @param shard counted from 0
-/// @param earlier by [id][Experiment#id], how often earlier searches have finished each one that they knew. Those that it lacks are new,
-///     and come first
-public record Share(int shard, int shards, Map<String, Integer> earlier) {
-    public static final Share ALL = new Share(0, 1, Map.of());
+/// @param inherited missing in the journals of 0.3.0
+public record Share(int shard, int shards, EarlierSearches inherited) {
+    public static final Share ALL = new Share(0, 1, EarlierSearches.NONE);
+
+    public Share {
+        inherited = Objects.requireNonNullElse(inherited, EarlierSearches.NONE);
+    }
 }

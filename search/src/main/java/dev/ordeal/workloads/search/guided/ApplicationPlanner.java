@@ -3,7 +3,6 @@ package dev.ordeal.workloads.search.guided;
 import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.OwnLoad;
-import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.application.Calibration;
@@ -18,6 +17,8 @@ import dev.ordeal.workloads.search.application.Share;
 import dev.ordeal.workloads.search.application.Site;
 import dev.ordeal.workloads.search.application.Survey;
 import dev.ordeal.workloads.search.coverage.Candidate;
+import dev.ordeal.workloads.search.experiment.ExperimentList;
+import dev.ordeal.workloads.search.experiment.ListedExperiment;
 import dev.ordeal.workloads.search.serial.SerialLesson;
 import dev.ordeal.workloads.search.serial.SerialSearch;
 import dev.ordeal.workloads.search.strategy.Window;
@@ -31,28 +32,33 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Draws the tries of an application. Most are episodes, which go through the [Passes]. The others are [Crowds].
-/// A load that has no episodes, such as test commands, gets only crowds.
+/// Shares the tries of an application between the [serial check][SerialSearch], the episodes of the [Passes], and [Crowds]. A load that has
+/// no episodes, such as test commands, gets crowds in place of the passes.
 final class ApplicationPlanner {
     private static final int TRIES_PER_CROWD_IN_FIRST_PASS = 4;
 
     /// A generation may end early, so that the episodes which did not count are planned again soon. It has work for this many cores.
     private static final int MIN_GENERATION = 2;
 
-    /// Generations are short while the serial check has work, because an anomaly is confirmed only in the next one.
-    private static final int MAX_SERIAL_GENERATION = 4;
+    /// The same if the serial check waits for results.
+    private static final int MIN_SERIAL_GENERATION = 4;
+
+    /// Roughly what a serial try costs, in starts of the system. The tries between them get no more, so that both have half of the budget.
+    private static final int STARTS_PER_SERIAL_TRY = 3;
 
     /// What a try does.
     private sealed interface Assignment {}
 
     private record OfPass(Passes.Turn turn) implements Assignment {}
 
-    private record OfSerialCheck(List<Episode> episodes) implements Assignment {}
+    private record OfSerialCheck(SerialSearch.Turn turn) implements Assignment {}
 
     private record OfCrowd(Crowds.Crowd crowd) implements Assignment {}
 
     private enum Other implements Assignment {
-        SURVEY
+        SURVEY,
+        /// A try of an earlier release.
+        UNKNOWN
     }
 
     final Grid grid;
@@ -62,6 +68,7 @@ final class ApplicationPlanner {
 
     private final Space space;
     private final Swarm swarm;
+    private final ExperimentList list;
     private final Crowds crowds;
     private final List<Fault> faults;
 
@@ -72,8 +79,10 @@ final class ApplicationPlanner {
 
     private @Nullable Passes passes;
     private int turns;
+    private int finishedSerialTries;
 
-    ApplicationPlanner(Space space, Swarm swarm) {
+    ApplicationPlanner(Space space, Swarm swarm, ExperimentList list) {
+        this.list = list;
         this.space = space;
         this.swarm = swarm;
 
@@ -86,15 +95,44 @@ final class ApplicationPlanner {
                         ? new SerialSearch(
                                 space.base(),
                                 faults,
-                                pair -> SerialSearch.shardOf(pair, share.shards()) == share.shard())
+                                pair -> SerialSearch.shardOf(pair, share.shards()) == share.shard(),
+                                list)
                         : null;
-        // Serial tries skip the user's checks, so the survey that evaluates them comes first.
-        assignments.add(
-                Optional.ofNullable(serial)
-                        .filter(search -> space.ownChecks().isEmpty())
-                        .flatMap(search -> search.assign(0))
-                        .<Assignment>map(OfSerialCheck::new)
-                        .orElse(Other.SURVEY));
+        if (hasEpisodes()) {
+            list.awaitSurvey(ListedExperiment.Kind.FAULT);
+        }
+    }
+
+    /// Assigns the first generation, and returns its size. Serial tries skip the user's checks, so the survey that evaluates them comes first.
+    int assignSurveys() {
+        if (!hasSerialTurn() || !space.ownChecks().isEmpty()) {
+            assignments.add(Other.SURVEY);
+        }
+        if (serial != null && serial.hasTurn()) {
+            assignments.add(new OfSerialCheck(serial.takeTurn()));
+        }
+        return assignments.size();
+    }
+
+    /// Puts a try of an earlier release before the surveys.
+    void insertUnknownTry() {
+        assignments.addFirst(Other.UNKNOWN);
+    }
+
+    private boolean hasSerialTurn() {
+        return serial != null && serial.hasTurn();
+    }
+
+    /// What the listed experiments have cost so far. It is an estimate, in starts of the system.
+    double spentCost() {
+        return STARTS_PER_SERIAL_TRY * finishedSerialTries
+                + (passes == null ? 0 : passes.spentCost());
+    }
+
+    /// The same for the pending ones. Later passes fill the tries between the serial ones if the first is over.
+    double remainingCost() {
+        double ofSerial = serial == null ? 0 : STARTS_PER_SERIAL_TRY * serial.remainingTries();
+        return ofSerial + Math.max(ofSerial / 2, passes == null ? 0 : passes.remainingCost());
     }
 
     /// The longest that clients had to wait for one; 0 if none was seen.
@@ -124,13 +162,14 @@ final class ApplicationPlanner {
     List<Combination> count(int index, Observation seen) {
         Measurements measured = seen.measurements();
         Assignment assignment = assignments.get(index);
-        if (serial != null && assignment instanceof OfSerialCheck) {
-            serial.learn(
-                    index,
-                    Optional.ofNullable(measured)
-                            .map(Measurements::serial)
-                            .orElse(SerialLesson.NONE));
+        boolean hasVerdict = seen.result() == ExitCode.VALID || seen.result() == ExitCode.VIOLATED;
+        if (serial != null && assignment instanceof OfSerialCheck(var turn)) {
+            serial.learn(turn, seen.serialLesson());
+            finishedSerialTries++;
             return List.of();
+        }
+        if (assignment instanceof OfCrowd && hasVerdict) {
+            list.countCrowd();
         }
         if (passes != null && assignment instanceof OfPass(var turn)) {
             passes.learn(
@@ -138,7 +177,7 @@ final class ApplicationPlanner {
                     Optional.ofNullable(measured)
                             .map(Measurements::episodes)
                             .orElse(EpisodeResults.NONE),
-                    seen.result() == ExitCode.VALID || seen.result() == ExitCode.VIOLATED,
+                    hasVerdict,
                     seen.result() == ExitCode.VIOLATED);
         }
         if (measured == null) {
@@ -150,11 +189,16 @@ final class ApplicationPlanner {
                 passes.add(site);
             }
         }
-        // An earlier release gave this try another plan.
-        boolean isUnknown = hasEpisodes() && measured.episodes() == null;
-        return !isUnknown && passes == null && assignment instanceof OfCrowd(var crowd)
+        return passes == null && assignment instanceof OfCrowd(var crowd)
                 ? crowds.combinationsOf(crowd, index, measured.struck())
                 : List.of();
+    }
+
+    /// Takes only the anomalies of a serial try.
+    void noteAnomalies(int index, SerialLesson lesson) {
+        if (serial != null && assignments.get(index) instanceof OfSerialCheck(var turn)) {
+            serial.noteAnomalies(turn, lesson);
+        }
     }
 
     /// The number of sites at which no try can strike.
@@ -178,48 +222,47 @@ final class ApplicationPlanner {
         }
         if (measured.profile() != null) {
             profile = measured.profile();
-            passes = new Passes(profile, calibration(), space.base(), faults, space.share());
+            passes = new Passes(profile, calibration(), space.base(), faults, space.share(), list);
         }
     }
 
     /// Decides what the tries of the next generation do, and returns the index after them, which is at most `end`.
     int assignUpTo(int end) {
         int first = assignments.size();
+        boolean hasSurvey = false;
         for (int index = first; index < end; index++) {
             Rng rng = Rng.of(space.base().seed(), -index);
-            if (serial != null && !serial.isFinished()) {
-                if (index - first == MAX_SERIAL_GENERATION) {
-                    break;
-                }
-                // Retries leave half of a generation to the other faults, and races nothing.
-                Optional<List<Episode>> episodes =
-                        serial.isUrgent() || index - first < MAX_SERIAL_GENERATION / 2
-                                ? serial.assign(index)
-                                : Optional.empty();
-                if (episodes.isPresent()) {
-                    assignments.add(new OfSerialCheck(episodes.get()));
-                    continue;
-                }
-                if (serial.isUrgent()) {
-                    break;
-                }
-            }
-            if (!assignments.contains(Other.SURVEY)) {
+            boolean followsScreening =
+                    assignments.getLast() instanceof OfSerialCheck(var last)
+                            && !last.experiments().isEmpty();
+            if (serial != null && !followsScreening && serial.hasTurn()) {
+                assignments.add(new OfSerialCheck(serial.takeTurn()));
+            } else if (!assignments.contains(Other.SURVEY)) {
                 assignments.add(Other.SURVEY);
                 break;
-            }
-            if (passes == null) {
-                assignments.add(
-                        index == first && hasEpisodes()
-                                ? Other.SURVEY
-                                : new OfCrowd(crowds.withoutEpisodes(index, rng)));
-            } else if (index - first < MIN_GENERATION || !passes.awaitsResultsOfFirstPass()) {
+            } else if (endsGeneration(index - first)) {
+                break;
+            } else if (passes != null) {
                 assignments.add(assign(passes, rng));
             } else {
-                break;
+                // A survey that did not reach its end is repeated once in each generation.
+                assignments.add(
+                        hasEpisodes() && !hasSurvey
+                                ? Other.SURVEY
+                                : new OfCrowd(crowds.withoutEpisodes(index, rng)));
+                hasSurvey = true;
             }
         }
         return assignments.size();
+    }
+
+    /// Whether a generation of this size ends, because only its results can tell whether some experiments are still pending.
+    private boolean endsGeneration(int size) {
+        return !hasSerialTurn()
+                && ((size >= MIN_SERIAL_GENERATION && serial != null && serial.awaitsResults())
+                        || (size >= MIN_GENERATION
+                                && passes != null
+                                && passes.awaitsResultsOfFirstPass()));
     }
 
     private Assignment assign(Passes open, Rng rng) {
@@ -228,9 +271,16 @@ final class ApplicationPlanner {
 
         boolean isCrowd =
                 (open.hasUnplannedFirstPass() && !replicates)
-                        ? turn % TRIES_PER_CROWD_IN_FIRST_PASS == 2
+                        ? turn % TRIES_PER_CROWD_IN_FIRST_PASS == (serial == null ? 2 : 1)
                         : turn % 2 == 1;
-        Optional<Passes.Turn> episodes = isCrowd ? Optional.empty() : open.takeTurn(rng);
+        Optional<Passes.Turn> episodes =
+                isCrowd
+                        ? Optional.empty()
+                        : open.takeTurn(
+                                rng,
+                                serial != null && serial.awaitsResults()
+                                        ? STARTS_PER_SERIAL_TRY
+                                        : Passes.STARTS_PER_TRY);
         return episodes.<Assignment>map(OfPass::new)
                 .orElseGet(() -> new OfCrowd(crowds.besideEpisodes(rng)));
     }
@@ -243,13 +293,17 @@ final class ApplicationPlanner {
             return Optional.of(
                     whole(Survey.of(swarm.calmSupply(), !space.fixed().contains(Space.Part.KEYS))));
         }
-        if (assignment instanceof OfSerialCheck(var episodes)) {
-            return Optional.of(whole(Survey.withEpisodes(swarm.calmSupply(), episodes)));
+        if (assignment instanceof OfSerialCheck(var turn)) {
+            return Optional.of(whole(planOf(turn)));
         }
         if (assignment instanceof OfPass(var turn)) {
             return Optional.of(whole(episodes(turn, rng)));
         }
         return crowds.draw(crowdOf(index), index);
+    }
+
+    Scenario planOf(SerialSearch.Turn turn) {
+        return Survey.withEpisodes(swarm.calmSupply(), turn.episodes());
     }
 
     /// See [Crowds#narrow].

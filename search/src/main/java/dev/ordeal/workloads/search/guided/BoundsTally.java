@@ -4,7 +4,8 @@ import dev.ordeal.workloads.search.application.Combination;
 import dev.ordeal.workloads.search.application.Experiment;
 import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.application.Measurements.Timer;
-import dev.ordeal.workloads.search.application.Passes;
+import dev.ordeal.workloads.search.experiment.Account;
+import dev.ordeal.workloads.search.experiment.ListedExperiment;
 import dev.ordeal.workloads.search.serial.SerialSummary;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.Comparator;
@@ -48,7 +49,8 @@ final class BoundsTally {
     SearchBounds bounds(
             List<String> faultsOff,
             @Nullable ApplicationPlanner application,
-            @Nullable SerialSummary serial) {
+            @Nullable SerialSummary serial,
+            Account account) {
         return new SearchBounds(
                 activeNanos,
                 longestFaultNanos,
@@ -68,27 +70,29 @@ final class BoundsTally {
                                 .toList(),
                 application == null ? 0 : application.leftOutSites(),
                 0,
-                serial);
+                serial,
+                account);
     }
 
     /// The experiments, or else the combinations of the bursts.
     private Stream<SearchBounds.Cell> cells(ApplicationPlanner application) {
         return application
                 .passes()
-                .map(passes -> passes.statuses().stream().map(BoundsTally::cell))
+                .map(passes ->
+                        passes.experiments().stream()
+                                .map(experiment -> cell(experiment, passes.listed(experiment))))
                 .orElseGet(() -> application.grid.combinations().stream().map(this::cell));
     }
 
-    private static SearchBounds.Cell cell(Passes.Status status) {
-        Experiment experiment = status.experiment();
+    private static SearchBounds.Cell cell(Experiment experiment, ListedExperiment listed) {
         return new SearchBounds.Cell(
                 experiment.point().service(),
                 experiment.eventText(),
                 experiment.column().words(),
-                status.tries(),
-                status.violations(),
-                status.isOfFirstPass(),
-                status.isUnreached());
+                listed.runs(),
+                listed.violations(),
+                listed.kind() == ListedExperiment.Kind.FAULT,
+                listed.state() == ListedExperiment.State.NOT_COMPARABLE);
     }
 
     private SearchBounds.Cell cell(Combination cell) {

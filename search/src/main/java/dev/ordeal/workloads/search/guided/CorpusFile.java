@@ -1,15 +1,18 @@
 package dev.ordeal.workloads.search.guided;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.coverage.Corpus;
 import dev.ordeal.workloads.search.coverage.Feature;
+import dev.ordeal.workloads.search.experiment.EarlierSearches;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.ProgramFingerprints;
 import java.io.IOException;
@@ -21,19 +24,27 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /// The best plans of a search, from which a later search starts. They are not run again, only mutated, so they cost no tries.
 ///
 /// @param description the fingerprint of the system's description. With another one, the plans may have faults or settings that it forbids
-/// @param finished by the id of an experiment, how often searches have finished it, whatever their description was; version 1 had none
+/// @param searches what it and those before it have tested; null before version 3
+/// @param programs the build with which those experiments have passed; null before version 3
+/// @param finished only in version 2: by the id of an experiment, how often searches have finished it with any build
 record CorpusFile(
         int formatVersion,
         String description,
         List<StoredPlan> plans,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Integer> finished) {
-    private static final int VERSION = 2;
+        @Nullable EarlierSearches searches,
+        @Nullable ProgramFingerprints programs,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+                Map<String, Integer> finished) {
+    private static final int VERSION = 3;
     private static final int MAX_PLANS = 60;
 
     record StoredPlan(String plan, long endNanos, List<StoredFeature> features) {}
@@ -41,7 +52,12 @@ record CorpusFile(
     /// @param tries how many tries have shown it since, in all searches
     record StoredFeature(Feature feature, long atNanos, int tries) {}
 
-    static void write(Path file, Corpus corpus, Map<String, Integer> finished, Space space) {
+    static void write(
+            Path file,
+            Corpus corpus,
+            EarlierSearches searches,
+            ProgramFingerprints programs,
+            Space space) {
         List<StoredPlan> plans = new ArrayList<>();
         for (List<Corpus.Entry> entries : corpus.rarestPlans(MAX_PLANS)) {
             Candidate plan = entries.getFirst().plan();
@@ -69,7 +85,9 @@ record CorpusFile(
                                 VERSION,
                                 ProgramFingerprints.ofDescription(space.base()),
                                 plans,
-                                finished));
+                                searches,
+                                programs,
+                                Map.of()));
             }
             Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
@@ -78,13 +96,29 @@ record CorpusFile(
     }
 
     /// Empty if there is no such file, or [#load] cannot use it either.
-    static Map<String, Integer> finishedIn(Path file) {
+    static Optional<CorpusFile> find(Path file) {
         try {
-            CorpusFile stored = read(file);
-            return stored.formatVersion > VERSION ? Map.of() : stored.finished;
+            return Optional.of(read(file)).filter(stored -> stored.formatVersion <= VERSION);
         } catch (IOException e) {
-            return Map.of();
+            return Optional.empty();
         }
+    }
+
+    /// Empty unless it is known that the build and the description are still the same.
+    Optional<ProgramFingerprints> unchangedPrograms(RunSpec spec) {
+        return Optional.ofNullable(programs)
+                .filter(stored ->
+                        !stored.equals(ProgramFingerprints.NONE) && stored.changes(spec).isEmpty());
+    }
+
+    EarlierSearches earlierSearches() {
+        if (searches != null) {
+            return searches;
+        }
+        Map<String, EarlierSearches.Tested> tested = new TreeMap<>();
+        finished.forEach(
+                (id, count) -> tested.put(id, new EarlierSearches.Tested(Math.min(1, count), 0)));
+        return new EarlierSearches(1, tested, List.of());
     }
 
     private static CorpusFile read(Path file) throws IOException {
@@ -103,15 +137,9 @@ record CorpusFile(
             if (!stored.description.equals(ProgramFingerprints.ofDescription(space.base()))) {
                 return "the corpus of the last search is not used, because the description has changed";
             }
-            long tried = stored.finished.values().stream().filter(count -> count > 0).count();
             long added = stored.plans.stream().filter(plan -> add(plan, corpus, space)).count();
             return "starting from the corpus of the last search: "
-                    + Descriptions.many(added, "plan")
-                    + (tried == 0
-                            ? ""
-                            : ", and "
-                                    + Descriptions.many(tried, "combination")
-                                    + " that earlier searches have tried");
+                    + Descriptions.many(added, "plan");
         } catch (IOException e) {
             return "the corpus of the last search cannot be read: "
                     + Failure.oneLine(String.valueOf(e.getMessage()));

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// @param hasPowerFailure whether the shrunk plan has one
 /// @param signature null in the files of earlier releases
 /// @param anomaly null unless the serial check has found it
+/// @param leavesDataRight whether only the answers of that anomaly are wrong
 public record Discovery(
         int index,
         String cause,
@@ -42,14 +43,17 @@ public record Discovery(
         long cpuSeconds,
         boolean hasPowerFailure,
         @Nullable Signature signature,
-        @JsonInclude(JsonInclude.Include.NON_NULL) Anomaly.@Nullable Kind anomaly) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) Anomaly.@Nullable Kind anomaly,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean leavesDataRight) {
     /// What the user's own checks and crashes show comes first, and then lost updates and duplicates.
     static final Comparator<Discovery> MOST_SERIOUS_FIRST =
-            Comparator.comparing(
-                    Discovery::anomaly, Comparator.nullsFirst(Comparator.naturalOrder()));
+            Comparator.comparing(Discovery::leavesDataRight)
+                    .thenComparing(
+                            Discovery::anomaly, Comparator.nullsFirst(Comparator.naturalOrder()));
 
     static Discovery of(int index, Triaged found, long cpuSeconds) {
         Violation violation = found.violation();
+        Optional<Anomaly> anomaly = violation.anomaly();
         return new Discovery(
                 index,
                 violation.cause(),
@@ -62,11 +66,8 @@ public record Discovery(
                 cpuSeconds,
                 violation.plan().plan().needs(Control.POWER),
                 found.signature(),
-                Anomaly.allIn(violation.judgement()).stream()
-                        .filter(anomaly -> anomaly.symptom().equals(violation.bug().symptom()))
-                        .map(Anomaly::kind)
-                        .findFirst()
-                        .orElse(null));
+                anomaly.map(Anomaly::kind).orElse(null),
+                anomaly.filter(serial -> !serial.damagesData()).isPresent());
     }
 
     /// The named services that lost power in the recorded run.
@@ -106,7 +107,8 @@ public record Discovery(
                         cpuSeconds,
                         hasPowerFailure,
                         recordedBug(results, system).map(BugId::toSignature).orElse(null),
-                        anomaly);
+                        anomaly,
+                        leavesDataRight);
     }
 
     private Optional<BugId> recordedBug(Path results, String system) {
@@ -130,7 +132,8 @@ public record Discovery(
                 cpuSeconds,
                 hasPowerFailure,
                 signature,
-                anomaly);
+                anomaly,
+                leavesDataRight);
     }
 
     /// The same for all findings of one bug.

@@ -11,14 +11,12 @@ import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.search.application.Measurements;
-import dev.ordeal.workloads.search.application.Passes;
+import dev.ordeal.workloads.search.experiment.Account;
+import dev.ordeal.workloads.search.experiment.Sighting;
+import dev.ordeal.workloads.search.serial.SerialSearch;
 import dev.ordeal.workloads.session.ExitCode;
-import dev.ordeal.workloads.session.ProcessorTime;
-import dev.ordeal.workloads.triage.BugId;
 import dev.ordeal.workloads.triage.Confirmed;
 import dev.ordeal.workloads.triage.KnownBugs;
-import dev.ordeal.workloads.triage.SeenBugs;
-import dev.ordeal.workloads.triage.SeenBugs.Novelty;
 import dev.ordeal.workloads.triage.Triage;
 import dev.ordeal.workloads.triage.Triaged;
 import java.nio.file.Files;
@@ -34,9 +32,6 @@ import java.util.stream.Stream;
 
 /// `ordeal explore` as a library: runs [GuidedPlans] in a [Search], writes the [Journal], and triages violations. It prints nothing.
 public final class Exploration {
-    private static final int MIN_SHRINKING_RUNS = 120;
-    private static final int MAX_SHRINKING_RUNS = 500;
-
     /// A try can take minutes. Quick ones may finish after a violation, because shrinking reuses their warm JVMs.
     private static final Duration WAIT_FOR_OTHER_TRIES = Duration.ofSeconds(5);
 
@@ -73,15 +68,18 @@ public final class Exploration {
     private final GuidedPlans plans;
     private final SearchPageWriter page;
     private final SearchCounts counts = new SearchCounts();
-    private final SeenBugs seenBugs = new SeenBugs();
+    private final SearchTriage triage;
+    private final Set<String> announcedAnomalies = new HashSet<>();
+
     private final Set<String> checksThatWarned = new HashSet<>();
     private final Cancellation interrupt = new Cancellation();
-    private final double earlierCpuSeconds = ProcessorTime.ofEndedChildren();
-    private final FirstPassClock firstPass = new FirstPassClock();
+    private final BudgetEstimate estimate = new BudgetEstimate();
     private long lastNewNanos = System.nanoTime();
     private int nextIndex;
-    private boolean goesOn = true;
-    private boolean shrinks = true;
+    private boolean hasTriesOfEarlierRelease;
+
+    /// Ends the time that is reserved for confirmations after the budget.
+    private Cancellation reserve = interrupt;
 
     /// Goes on after the tries that the journal has.
     ///
@@ -98,42 +96,61 @@ public final class Exploration {
         if (Files.exists(journal.initialCorpus())) {
             listener.note(CorpusFile.load(journal.initialCorpus(), plans.planner.corpus, space));
         }
-        journal.replay(line -> {
-            List<Discovery> discoveries =
-                    line.discoveries().stream()
-                            .map(found -> found.identified(results, space.base().system()))
-                            .toList();
-            learn(
-                    new Journal.Line(
-                            line.lesson(), discoveries, line.unlearnedIndex(), line.syscalls()));
-            discoveries.forEach(this::remember);
-        });
+        triage = new SearchTriage(plans.planner, results, known, listener, page, interrupt);
+        journal.replay(this::replay);
+        if (hasTriesOfEarlierRelease && plans.application().isPresent()) {
+            listener.note(
+                    "note: an earlier release began this search. Its findings stay, but its experiments are repeated");
+        }
         nextIndex = plans.tries();
-        plans.passes().ifPresent(firstPass::start);
+        if (nextIndex > 0) {
+            plans.application().ifPresent(estimate::tick);
+        }
     }
 
-    /// Keeps a resumed search from reporting a finding again.
-    private void remember(Discovery earlier) {
-        Signature signature = earlier.signature();
-        if (signature != null && signature.needs().isPresent()) {
-            seenBugs.addEarlier(signature);
+    private void replay(Journal.Entry entry) {
+        switch (entry) {
+            case Journal.Line line -> {
+                List<Discovery> discoveries =
+                        line.discoveries().stream()
+                                .map(found -> found.identified(results, space.base().system()))
+                                .toList();
+                hasTriesOfEarlierRelease |= line.evaluatedChecks() == null;
+                learn(
+                        new Journal.Line(
+                                line.lesson(),
+                                discoveries,
+                                line.unlearnedIndex(),
+                                line.syscalls(),
+                                line.evaluatedChecks()));
+                discoveries.forEach(triage::remember);
+            }
+            case Journal.Anomalies anomalies -> plans.learn(anomalies);
+            case Journal.Confirmation confirmation -> {
+                counts.add(confirmation);
+                plans.learn(confirmation);
+                confirmation.discoveries().forEach(triage::remember);
+            }
         }
     }
 
     /// Only confirms findings, and gives each the class of fault of its whole plan, as on real nodes.
     public void withoutShrinking() {
-        shrinks = false;
+        triage.shrinks = false;
     }
 
     /// Searches. Call it once.
     ///
-    /// @param budget for the tries; the last violation is shrunk and explained after it
+    /// @param budget for the tries; the last violation is confirmed, shrunk and explained after it
     /// @param triageTime caps the shrinking and explaining of each violation
     /// @throws ClusterException if the system does not run at all
     public SearchSummary run(Campaign workers, Duration budget, Duration triageTime, long maxTries)
             throws InterruptedException {
         Cancellation deadline = interrupt.orAfter(budget);
-        while (goesOn && !deadline.isCancelled() && nextIndex < maxTries) {
+        triage.time = triageTime;
+        reserve = interrupt.orAfter(budget.plus(triageTime));
+        confirmAnomalies();
+        while (!triage.endsSearch() && !deadline.isCancelled() && nextIndex < maxTries) {
             Cancellation ofTries = deadline.child();
             Search search =
                     new Search(space.base().cluster(), ofTries)
@@ -141,8 +158,10 @@ public final class Exploration {
                             .startingAt(nextIndex)
                             .atMost(maxTries);
             for (TryResult result : searchUntilViolation(search, ofTries)) {
-                if (goesOn) {
-                    triageAndRecord(result, triageTime);
+                if (triage.endsSearch()) {
+                    keepAnomalies(nextIndex++, result);
+                } else {
+                    triageAndRecord(result);
                 }
             }
             nextIndex = plans.tries(); // Cancelled tries run again.
@@ -158,7 +177,7 @@ public final class Exploration {
 
     private SearchBounds bounds() {
         return plans.bounds(space)
-                .withSecondsLeft(plans.passes().map(firstPass::secondsLeft).orElse(0L));
+                .withSecondsLeft(plans.application().map(estimate::secondsLeft).orElse(0L));
     }
 
     /// The verdict does not depend on the page.
@@ -170,13 +189,14 @@ public final class Exploration {
         }
     }
 
-    /// Stores the best plans, and how far the passes have come, for [a later search][Journal#begin]. Call it after [#run].
+    /// Stores the best plans, and the list of experiments, for [a later search][Journal#begin]. Call it after [#run].
     public void saveCorpus(Path file) {
         plans.endGeneration();
         CorpusFile.write(
                 file,
                 plans.planner.corpus,
-                plans.passes().map(Passes::finishedCounts).orElse(space.share().earlier()),
+                plans.planner.experiments.earlier.then(plans.planner.experiments.account()),
+                journal.programs(),
                 space);
     }
 
@@ -196,8 +216,9 @@ public final class Exploration {
                 TryResult::of,
                 new Search.Listener<TryResult>() {
                     @Override
-                    public boolean accept(TryResult result) {
-                        boolean mayBeNew = result.bugs().stream().anyMatch(seenBugs::needsTriage);
+                    public boolean accept(TryResult result) throws InterruptedException {
+                        boolean mayBeNew =
+                                result.bugs().stream().anyMatch(triage.seenBugs::needsTriage);
                         if (mayBeNew || !result.maskingChecks().isEmpty()) {
                             waiting.add(result);
                             if (mayBeNew && listener.stopsAtNewBug()) {
@@ -205,9 +226,14 @@ public final class Exploration {
                             }
                             return false;
                         }
-                        result.bugs().stream().map(seenBugs::count).forEach(listener::seenAgain);
-                        record(result, result.observation(), List.of());
-                        return true;
+                        result.bugs().stream()
+                                .map(triage.seenBugs::count)
+                                .forEach(listener::seenAgain);
+                        record(result, result.observation(), triage.ofTry(nextIndex));
+                        if (triage.endsSearch()) {
+                            ofTries.cancel();
+                        }
+                        return !triage.endsSearch();
                     }
 
                     @Override
@@ -218,94 +244,73 @@ public final class Exploration {
         return waiting;
     }
 
-    private void triageAndRecord(TryResult result, Duration time) throws InterruptedException {
-        List<Discovery> discoveries = new ArrayList<>();
+    private void triageAndRecord(TryResult result) throws InterruptedException {
+        SearchTriage.OfTry triaged = triage.ofTry(nextIndex);
         long beganNanos = System.nanoTime();
         Observation seen =
                 result.bugs().isEmpty()
                         ? result.observation()
-                        : triageBugs(violatedPlan(result), result, time, discoveries);
-        firstPass.skip(System.nanoTime() - beganNanos);
-        record(result, seen, discoveries);
+                        : triaged.examine(violatedPlan(result), result);
+        estimate.skip(System.nanoTime() - beganNanos);
+        record(result, seen, triaged);
     }
 
-    /// Triages the bugs of a try. If all are known and may have masked another, the plan runs again without their checks.
-    ///
-    /// @return what the try counts as
-    private Observation triageBugs(
-            Scenario plan, TryResult result, Duration time, List<Discovery> discoveries)
-            throws InterruptedException {
-        Observation seen = result.observation();
-        Novelty novelty =
-                seenBugs.examine(
-                        result.bugs(),
-                        suspect -> triageBug(plan, suspect, result, time, discoveries),
-                        (suspect, signature) -> listener.seenAgain(signature));
-        if (novelty == Novelty.UNCONFIRMED) {
-            return seen.doubted("a violation was not repeated in a new process");
+    /// Prints the new anomalies of the serial check, and confirms them at once, beside the tries that are running. The first run for that
+    /// is made whatever the time, as the one that records any other violation is.
+    private void confirmAnomalies() throws InterruptedException {
+        int index = Math.max(0, nextIndex - 1);
+        announceAnomalies(index);
+        for (Cancellation limit = interrupt;
+                !limit.isCancelled() && !triage.endsSearch();
+                limit = reserve) {
+            SerialSearch.Turn turn =
+                    plans.serial().flatMap(SerialSearch::nextConfirmation).orElse(null);
+            if (turn == null) {
+                return;
+            }
+            writePage(false);
+            Journal.Confirmation confirmation =
+                    triage.ofTry(index)
+                            .confirm(
+                                    plans.planOf(turn),
+                                    turn.experiments(),
+                                    journal.directory().resolve("confirming"));
+            // An interrupted run does not use up an attempt.
+            if (!interrupt.isCancelled() || !confirmation.discoveries().isEmpty()) {
+                journal.append(confirmation);
+                counts.add(confirmation);
+                plans.learn(confirmation);
+                announceAnomalies(index);
+                writePage(false);
+            }
         }
-        if (novelty == Novelty.NEW || result.maskingChecks().isEmpty()) {
-            return seen;
-        }
-        Scenario unmasked = plan.ignoring(result.maskingChecks());
-        Observation rest =
-                triageBugs(
-                        unmasked,
-                        TryResult.of(unmasked, Executor.of(unmasked, interrupt)),
-                        time,
-                        discoveries);
-        return rest.result() != ExitCode.VIOLATED
-                        && SearchSummary.Doubt.mayHideViolation(rest.cause())
-                ? rest.behindKnownBug()
-                : seen;
     }
 
-    private Novelty triageBug(
-            Scenario plan,
-            BugId suspect,
-            TryResult result,
-            Duration time,
-            List<Discovery> discoveries)
-            throws InterruptedException {
-        long cpuSeconds = Math.round(ProcessorTime.used().seconds() - earlierCpuSeconds);
-        String what =
-                suspect.equals(result.bugs().getFirst())
-                        ? result.observation().sentence()
-                        : suspect.toSignature().violation();
-        listener.note(
-                "try %s, after %s s of CPU: found, shrinking and repeating it: %s"
-                        .formatted(nextIndex, cpuSeconds, what));
-        Triaged found =
-                triage(time)
-                        .suspecting(result.suspectEpisodes().getOrDefault(suspect, List.of()))
-                        .run(plan, suspect)
-                        .orElse(null);
-        if (found == null) {
-            return Novelty.UNCONFIRMED;
+    private void announceAnomalies(int index) {
+        Account account = plans.planner.experiments.account();
+        for (Sighting open : account.anomalies(Sighting.Status.UNCONFIRMED)) {
+            if (announcedAnomalies.add(open.bug())) {
+                listener.note(
+                        "try %s, after %s s of CPU: unconfirmed: %s"
+                                .formatted(
+                                        index, triage.cpuSeconds(), open.anomaly().fullSentence()));
+            }
         }
-        if (found instanceof Triaged.Known similar && similar.doubt().isPresent()) {
-            listener.note(similar.doubt().get());
-            return Novelty.UNCONFIRMED;
+        for (Sighting dismissed : account.anomalies(Sighting.Status.DISMISSED)) {
+            if (announcedAnomalies.remove(dismissed.bug())) {
+                listener.note("note: " + dismissed.sentence());
+            }
         }
-        seenBugs.add(suspect, found.violation().bug(), found.signature());
-        if (!counts.hasFound(found.signature())
-                && discoveries.stream().noneMatch(it -> found.signature().equals(it.signature()))) {
-            discoveries.add(Discovery.of(nextIndex, found, cpuSeconds));
+    }
+
+    /// A try that the end of the search has cut short or put out of order does not count, but its anomalies do.
+    private void keepAnomalies(int index, TryResult result) {
+        if (!result.observation().anomalies().isEmpty()) {
+            Journal.Anomalies seen =
+                    new Journal.Anomalies(index, result.observation().serialLesson());
+            journal.append(seen);
+            plans.learn(seen);
         }
-        if (found instanceof Confirmed confirmed) {
-            page.explain(confirmed);
-            listener.found(confirmed);
-            goesOn = !listener.stopsAtNewBug();
-            return Novelty.NEW;
-        }
-        known.counted(found.violation(), found.signature());
-        listener.note(
-                "it is the known bug %s%s"
-                        .formatted(
-                                found.signature().id(),
-                                found.violation().isShrunk() ? "" : " (not shrunk)"));
-        listener.recognized((Triaged.Known) found);
-        return Novelty.KNOWN;
     }
 
     /// A cancelled try is repeated only as far as it had come.
@@ -318,21 +323,13 @@ public final class Exploration {
                 : plan;
     }
 
-    /// What was hard to find is worth more runs.
-    private Triage triage(Duration time) {
-        return new Triage(results, interrupt)
-                .shrinking(
-                        shrinks
-                                ? Math.min(MAX_SHRINKING_RUNS, MIN_SHRINKING_RUNS + nextIndex / 8)
-                                : 0,
-                        time.multipliedBy(2).dividedBy(3))
-                .explaining(time.dividedBy(3))
-                .withNodeCounts(plans.planner.nodeCounts())
-                .knowing(violation -> seenBugs.match(violation).or(() -> known.match(violation)))
-                .watchedBy(listener);
+    private void record(TryResult result, Observation observed, SearchTriage.OfTry triaged)
+            throws InterruptedException {
+        count(result, observed, triaged);
+        confirmAnomalies();
     }
 
-    private void record(TryResult result, Observation observed, List<Discovery> discoveries) {
+    private void count(TryResult result, Observation observed, SearchTriage.OfTry triaged) {
         int index = nextIndex++;
         Observation seen = observed;
         if (index == 0 && seen.result() == ExitCode.FAILED) {
@@ -354,32 +351,36 @@ public final class Exploration {
             seen = seen.excused("");
         }
         boolean isLearned = index == plans.tries() && result.cut() != Outcome.Cause.CANCELLED;
-        if (!isLearned && !SearchSummary.Doubt.mayHideViolation(seen.cause())) {
-            return;
+        if (!isLearned) {
+            keepAnomalies(index, result);
+            if (!SearchSummary.Doubt.mayHideViolation(seen.cause())) {
+                return;
+            }
         }
         if (counts.isFirstDoubtLike(seen)) {
             journal.keepPlan(index, plans.plan(index));
         }
 
+        triaged.evaluatedChecks.addAll(result.evaluatedChecks());
         Journal.Line line =
-                isLearned
-                        ? new Journal.Line(plans.delta(seen), discoveries, null, result.syscalls())
-                        : new Journal.Line(
-                                plans.delta(seen.with(Map.of())),
-                                discoveries,
-                                index,
-                                result.syscalls());
+                new Journal.Line(
+                        plans.delta(isLearned ? seen : seen.with(Map.of())),
+                        triaged.discoveries,
+                        isLearned ? null : index,
+                        result.syscalls(),
+                        List.copyOf(triaged.evaluatedChecks));
+        boolean awaitedSurvey = plans.serial().filter(SerialSearch::awaitsSurvey).isPresent();
         journal.addUsedFiles(result.usedFiles());
         journal.append(line);
         learn(line);
-        plans.passes().ifPresent(firstPass::start);
-        if (index == 0) {
+        plans.application().ifPresent(estimate::tick);
+        if (awaitedSurvey) {
             Stream.ofNullable(bounds().serial())
                     .flatMap(serial -> serial.gapsInWords().stream())
                     .forEach(listener::note);
         }
         page.count(result.tested());
-        if (page.isDue() || !discoveries.isEmpty()) {
+        if (page.isDue() || !line.discoveries().isEmpty()) {
             writePage(false);
         }
         if (!line.lesson().observation().behaviours().isEmpty()) {
@@ -391,7 +392,7 @@ public final class Exploration {
                         Duration.ofNanos(counts.virtualNanos()),
                         plans.behaviours().size(),
                         Duration.ofNanos(System.nanoTime() - lastNewNanos),
-                        bounds().stage()));
+                        SummaryRows.progress(bounds())));
     }
 
     private void noteEpisodes(int index, Observation seen) {
@@ -423,8 +424,6 @@ public final class Exploration {
         counts.add(
                 line,
                 journal.planOf(Objects.requireNonNullElse(line.unlearnedIndex(), plans.tries())));
-        if (line.unlearnedIndex() == null) {
-            plans.learn(line.lesson());
-        }
+        plans.learn(line);
     }
 }

@@ -1,7 +1,12 @@
 package dev.ordeal.workloads.search.guided;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Search;
+import dev.ordeal.workloads.search.Try;
+import dev.ordeal.workloads.search.serial.SerialLesson;
+import dev.ordeal.workloads.search.serial.SerialSearch;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,11 +40,33 @@ public final class FirstViolation {
                             }
                             plans.learn(plans.delta(seen));
                             syscalls.addAndGet(result.syscalls().total());
-                            isFound.set(seen.result() == ExitCode.VIOLATED);
+                            isFound.set(
+                                    seen.result() == ExitCode.VIOLATED
+                                            || plans.serial()
+                                                    .filter(serial ->
+                                                            confirms(serial, plans, syscalls))
+                                                    .isPresent());
                             return !isFound.get();
                         });
         return new Cost(
                 isFound.get() ? OptionalInt.of(plans.tries()) : OptionalInt.empty(),
                 syscalls.get());
+    }
+
+    /// Whether one of the open anomalies is a violation.
+    private static boolean confirms(SerialSearch serial, GuidedPlans plans, AtomicLong syscalls) {
+        for (var turn = serial.nextConfirmation();
+                turn.isPresent();
+                turn = serial.nextConfirmation()) {
+            Scenario plan = plans.planOf(turn.get());
+            Try done = Try.of(plan, Executor.of(plan));
+            syscalls.addAndGet(done.outcome().trace().syscalls().total());
+            if (done.result() == ExitCode.VIOLATED) {
+                return true;
+            }
+            serial.learnConfirmation(
+                    turn.get().experiments(), SerialLesson.of(plan, done.outcome()).orElseThrow());
+        }
+        return false;
     }
 }

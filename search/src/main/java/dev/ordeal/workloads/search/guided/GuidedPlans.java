@@ -1,15 +1,17 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.PlanSource;
 import dev.ordeal.workloads.search.application.Measurements;
-import dev.ordeal.workloads.search.application.Passes;
 import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.coverage.Corpus;
 import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
+import dev.ordeal.workloads.search.experiment.Account;
+import dev.ordeal.workloads.search.experiment.Sighting;
 import dev.ordeal.workloads.search.serial.SerialSearch;
 import dev.ordeal.workloads.search.serial.SerialSummary;
 import dev.ordeal.workloads.session.ExitCode;
@@ -31,6 +33,7 @@ final class GuidedPlans implements PlanSource {
 
     final Planner planner;
     private final RunRules rules;
+    private final List<String> ownChecks;
     private final BoundsTally bounds = new BoundsTally();
     private final Map<Feature, Integer> featureNumbers = new LinkedHashMap<>();
     private final List<Feature> features = new ArrayList<>();
@@ -39,13 +42,18 @@ final class GuidedPlans implements PlanSource {
     private final List<Runnable> pending = new ArrayList<>();
 
     private int tries;
+    private int unknownTries;
     private int generationEnd;
     private int nextSize = FIRST_GENERATION;
 
     GuidedPlans(Space space) {
         planner = new Planner(space);
         rules = space.rules();
-        generationEnd = planner.surveys();
+        ownChecks = space.ownChecks();
+        generationEnd =
+                planner.application == null
+                        ? planner.surveys()
+                        : planner.application.assignSurveys();
     }
 
     /// The number of tries that it has learned from, and so the index of the next one.
@@ -90,17 +98,75 @@ final class GuidedPlans implements PlanSource {
     }
 
     SearchBounds bounds(Space space) {
+        Account account = planner.experiments.account();
         SerialSummary serial =
-                Optional.ofNullable(planner.application)
-                        .map(application -> application.serial)
-                        .map(SerialSearch::summary)
-                        .orElse(space.checksSerially() ? SerialSummary.OF_REPLICATED_SYSTEM : null);
-        return bounds.bounds(space.faultsOff(), planner.application, serial);
+                planner.application == null
+                        ? SerialSummary.OF_REPLICATED_SYSTEM
+                        : SerialSummary.of(account);
+        return bounds.bounds(
+                space.faultsOff(),
+                planner.application,
+                space.checksSerially() ? serial : null,
+                account);
     }
 
-    /// Empty unless the search has episodes, and its survey is over.
-    Optional<Passes> passes() {
-        return Optional.ofNullable(planner.application).flatMap(ApplicationPlanner::passes);
+    Optional<ApplicationPlanner> application() {
+        return Optional.ofNullable(planner.application);
+    }
+
+    Optional<SerialSearch> serial() {
+        return application().map(application -> application.serial);
+    }
+
+    Scenario planOf(SerialSearch.Turn confirmation) {
+        return application().orElseThrow().planOf(confirmation).withRules(rules);
+    }
+
+    /// A running search learns from the same entries as one that is resumed from its journal.
+    void learn(Journal.Entry entry) {
+        switch (entry) {
+            case Journal.Line line -> {
+                if (line.evaluatedChecks() == null) {
+                    prepareForEarlierRelease(line);
+                } else {
+                    planner.experiments.countEvaluated(line.evaluatedChecks());
+                }
+                if (line.unlearnedIndex() == null) {
+                    learn(line.lesson());
+                }
+            }
+            case Journal.Anomalies seen ->
+                    application().orElseThrow().noteAnomalies(seen.ofTry(), seen.lesson());
+            case Journal.Confirmation confirmation -> {
+                serial().orElseThrow()
+                        .learnConfirmation(confirmation.repeated(), confirmation.lesson());
+                confirmation
+                        .hidden()
+                        .forEach(text -> planner.experiments.remark(Account.Topic.HIDDEN, text));
+            }
+        }
+    }
+
+    /// Earlier releases had the tries of an application in another order. Nothing tells which experiments such a try had, so they stay pending.
+    private void prepareForEarlierRelease(Journal.Line line) {
+        Observation seen = line.lesson().observation();
+        if (seen.result() == ExitCode.VALID && seen.serialLesson().pairs().isEmpty()) {
+            planner.experiments.countEvaluated(ownChecks);
+        }
+        for (Anomaly anomaly : seen.anomalies()) {
+            planner.experiments.update(
+                    Sighting.of("", "", anomaly)
+                            .with(
+                                    anomaly.isConfirmed()
+                                            ? Sighting.Status.CONFIRMED
+                                            : Sighting.Status.UNCONFIRMED,
+                                    ""));
+        }
+        if (planner.application != null && line.unlearnedIndex() == null) {
+            planner.application.insertUnknownTry();
+            unknownTries++;
+            generationEnd++;
+        }
     }
 
     private void measure(int index, Observation seen) {
@@ -119,7 +185,7 @@ final class GuidedPlans implements PlanSource {
         // The tails of a violated plan would show its violation again, and a survey is long and
         // dull. Episodes have no times at which to cut them.
         Candidate plan =
-                index < planner.surveys()
+                index < Math.max(planner.surveys(), unknownTries)
                                 || seen.behaviours().isEmpty()
                                 || seen.result() != ExitCode.VALID
                         ? null

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
@@ -16,6 +18,8 @@ import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.application.Share;
+import dev.ordeal.workloads.search.experiment.EarlierSearches;
+import dev.ordeal.workloads.search.serial.SerialLesson;
 import dev.ordeal.workloads.session.ProgramFingerprints;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -27,6 +31,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -44,10 +49,16 @@ public final class Journal implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    /// A line of the journal.
+    sealed interface Entry {}
+
+    /// A try.
+    ///
     /// @param discoveries the bugs that this try was the first to show; version 1 had at most one, as `discovery`
     /// @param unlearnedIndex the index of a try that the end of the search cut short or put out of order. It counts for the verdict, but a
     ///     resumed search runs it again. Null for all others
     /// @param syscalls null before version 3
+    /// @param evaluatedChecks those that came to a verdict; null before version 4
     record Line(
             CoverageDelta lesson,
             @JsonAlias("discovery")
@@ -55,7 +66,23 @@ public final class Journal implements AutoCloseable {
                     @JsonSetter(nulls = Nulls.AS_EMPTY)
                     List<Discovery> discoveries,
             @Nullable Integer unlearnedIndex,
-            SyscallCounter.@Nullable Counts syscalls) {}
+            SyscallCounter.@Nullable Counts syscalls,
+            @Nullable List<String> evaluatedChecks)
+            implements Entry {}
+
+    /// What a serial try has shown that a resumed search runs again.
+    record Anomalies(int ofTry, SerialLesson lesson) implements Entry {}
+
+    /// A run that was to confirm anomalies of the serial check. Like a triage, it is no try.
+    ///
+    /// @param repeated the ids of its experiments, by their keys
+    /// @param hidden the findings that a less specific id of a known bug has matched, in words
+    record Confirmation(
+            Map<String, String> repeated,
+            SerialLesson lesson,
+            List<Discovery> discoveries,
+            List<String> hidden)
+            implements Entry {}
 
     private final Path directory;
     private final RunSpec spec;
@@ -93,12 +120,14 @@ public final class Journal implements AutoCloseable {
             if (corpus != null && Files.exists(corpus)) {
                 Files.copy(corpus, journal.initialCorpus());
             }
-            journal.writeHeader();
             Share share =
                     new Share(
                             shard.number() - 1,
                             shard.of(),
-                            CorpusFile.finishedIn(journal.initialCorpus()));
+                            CorpusFile.find(journal.initialCorpus())
+                                    .map(journal::inherit)
+                                    .orElse(EarlierSearches.NONE));
+            journal.writeHeader();
             if (!share.equals(Share.ALL)) {
                 StoredJson.write(directory.resolve(SHARE), share);
             }
@@ -107,7 +136,23 @@ public final class Journal implements AutoCloseable {
         } catch (IOException e) {
             journal.close();
             throw RunDirectory.unwritable(directory, e);
+        } catch (RuntimeException e) {
+            journal.close();
+            throw e;
         }
+    }
+
+    /// Inherited passes also depend on the files that only the earlier searches have used, so their fingerprints stay.
+    private EarlierSearches inherit(CorpusFile corpus) {
+        Optional<ProgramFingerprints> unchanged = corpus.unchangedPrograms(spec);
+        programs = unchanged.orElse(programs);
+        return unchanged.isPresent()
+                ? corpus.earlierSearches()
+                : corpus.earlierSearches().afterChange();
+    }
+
+    ProgramFingerprints programs() {
+        return programs;
     }
 
     /// Opens a search to go on with it.
@@ -193,7 +238,7 @@ public final class Journal implements AutoCloseable {
         return directory.resolve("initial-corpus.json.gz");
     }
 
-    void append(Line line) {
+    void append(Entry line) {
         try {
             Files.writeString(
                     file(), JSON.writeValueAsString(line) + "\n", StandardOpenOption.APPEND);
@@ -202,18 +247,37 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    void replay(Consumer<Line> reader) {
+    void replay(Consumer<Entry> reader) {
         try {
             cutTornLine();
-            try (MappingIterator<Line> lines =
-                    JSON.readerFor(Line.class).readValues(file().toFile())) {
+            try (MappingIterator<ObjectNode> lines =
+                    JSON.readerFor(ObjectNode.class).readValues(file().toFile())) {
                 while (lines.hasNextValue()) {
-                    reader.accept(lines.nextValue());
+                    reader.accept(entry(lines.nextValue()));
                 }
             }
         } catch (IOException e) {
             throw new RecordException(file() + " cannot be read: search without --resume", e);
         }
+    }
+
+    private static Entry entry(ObjectNode line) throws JsonProcessingException {
+        if (line.has("ofTry")) {
+            return JSON.treeToValue(line, Anomalies.class);
+        }
+        if (line.has("repeated")) {
+            return JSON.treeToValue(line, Confirmation.class);
+        }
+        if (!line.has("evaluatedChecks")
+                && line.at("/lesson/observation/measurements") instanceof ObjectNode measured) {
+            // The surveys of earlier releases are made again, so their form does not matter.
+            measured.remove(List.of("profile", "calibration"));
+            measured.putArray("sites");
+            if (measured.path("serial") instanceof ObjectNode serial) {
+                serial.putObject("samples");
+            }
+        }
+        return JSON.treeToValue(line, Line.class);
     }
 
     /// A killed search may have left a part of one.

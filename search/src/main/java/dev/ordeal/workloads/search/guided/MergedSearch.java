@@ -4,6 +4,7 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.search.application.Measurements;
+import dev.ordeal.workloads.search.experiment.Account;
 import dev.ordeal.workloads.search.serial.SerialSummary;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
@@ -166,6 +167,16 @@ public final class MergedSearch {
                                 List.of(cell.service(), cell.event(), cell.fault()),
                                 cell,
                                 MergedSearch::sum));
+        Account account = one.account().plus(other.account());
+        Optional<SerialSummary> serial =
+                Stream.of(one, other)
+                        .flatMap(bounds -> Stream.ofNullable(bounds.serial()))
+                        .reduce(SerialSummary::plus);
+        // One shard may compare an operation that the other cannot. Shards of 0.3.0 have no list.
+        boolean hasLists =
+                Stream.of(one, other)
+                        .allMatch(bounds ->
+                                SerialSummary.of(bounds.account()).equals(bounds.serial()));
         return new SearchBounds(
                 one.activeNanos() + other.activeNanos(),
                 Math.max(one.longestFaultNanos(), other.longestFaultNanos()),
@@ -175,10 +186,8 @@ public final class MergedSearch {
                 List.copyOf(grid.values()),
                 Math.max(one.leftOutEvents(), other.leftOutEvents()),
                 Math.max(one.secondsLeft(), other.secondsLeft()),
-                Stream.of(one, other)
-                        .flatMap(bounds -> Stream.ofNullable(bounds.serial()))
-                        .reduce(SerialSummary::plus)
-                        .orElse(null));
+                hasLists ? SerialSummary.of(account) : serial.orElse(null),
+                account);
     }
 
     private static SearchBounds.Cell sum(SearchBounds.Cell one, SearchBounds.Cell other) {

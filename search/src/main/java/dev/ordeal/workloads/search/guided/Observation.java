@@ -5,11 +5,13 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.results.report.Summary;
 import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
+import dev.ordeal.workloads.search.serial.SerialLesson;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.triage.Symptoms;
 import java.io.Serializable;
@@ -18,6 +20,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// What a try has shown. A journal stores these components.
@@ -125,6 +128,16 @@ record Observation(
     Observation measuring(Measurements others) {
         return new Observation(
                 result, cause, sentence, virtualNanos, outageNanos, behaviours, others);
+    }
+
+    SerialLesson serialLesson() {
+        return Optional.ofNullable(measurements)
+                .map(Measurements::serial)
+                .orElse(SerialLesson.NONE);
+    }
+
+    List<Anomaly> anomalies() {
+        return serialLesson().anomalies();
     }
 
     /// Its virtual time without idle seconds.

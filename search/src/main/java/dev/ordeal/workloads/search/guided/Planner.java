@@ -15,6 +15,7 @@ import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.coverage.Corpus;
 import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
+import dev.ordeal.workloads.search.experiment.ExperimentList;
 import dev.ordeal.workloads.search.strategy.Bursts;
 import dev.ordeal.workloads.search.strategy.CrashPoints;
 import dev.ordeal.workloads.search.strategy.EventCatalog;
@@ -47,6 +48,7 @@ final class Planner {
 
     final EventCatalog events = new EventCatalog();
     final Corpus corpus = new Corpus();
+    final ExperimentList experiments;
 
     /// Null unless the system is an application.
     final @Nullable ApplicationPlanner application;
@@ -66,9 +68,15 @@ final class Planner {
         swarm = new Swarm(space);
         rounds = new RoundPlanner(space, swarm, events);
         crashesFirstStart = Tolerance.bearsCrashInFirstStart(space.system());
+        experiments =
+                new ExperimentList(
+                        space.checksSerially()
+                                ? space.share().inherited()
+                                : space.share().inherited().withoutAnomalies(),
+                        space.ownChecks());
         application =
                 space.around() == null && Space.isApplication(space.base())
-                        ? new ApplicationPlanner(space, swarm)
+                        ? new ApplicationPlanner(space, swarm, experiments)
                         : null;
         surveyed = application == null ? space.nodeCounts() : List.of(space.base().nodes());
     }

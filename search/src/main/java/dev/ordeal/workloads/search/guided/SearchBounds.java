@@ -3,12 +3,13 @@ package dev.ordeal.workloads.search.guided;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.workloads.search.application.Measurements;
+import dev.ordeal.workloads.search.experiment.Account;
 import dev.ordeal.workloads.search.serial.SerialSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// @param faultsOff the faults that it was not allowed to inject
 /// @param grid by service and event; empty unless the system is an application
 /// @param leftOutEvents the kinds of event that came after too many others of their sort, and are in no cell
-/// @param secondsLeft about how long the rest of the first pass would take; 0 if that is unknown
+/// @param secondsLeft about how long the pending races, retries and first pass would take; 0 if that is unknown
 /// @param serial null unless the serial check is on
+/// @param account empty in the files of earlier releases
 public record SearchBounds(
         long activeNanos,
         long longestFaultNanos,
@@ -30,9 +32,14 @@ public record SearchBounds(
         List<Cell> grid,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) int leftOutEvents,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) long secondsLeft,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialSummary serial) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialSummary serial,
+        Account account) {
     private static final int MAX_UNREACHED = 4;
     private static final int MAX_TIMERS = 8;
+
+    public SearchBounds {
+        account = Objects.requireNonNullElse(account, Account.EMPTY);
+    }
 
     /// One combination of service, kind of event and fault.
     ///
@@ -62,40 +69,15 @@ public record SearchBounds(
                 grid,
                 leftOutEvents,
                 seconds,
-                serial);
-    }
-
-    private List<Cell> firstPass() {
-        return grid.stream().filter(Cell::isOfFirstPass).toList();
-    }
-
-    /// `31 of 164 done, about 5 min left`; empty if the search has no first pass.
-    public Optional<String> progressOfFirstPass() {
-        List<Cell> cells = firstPass();
-        long done = cells.stream().filter(cell -> cell.tries > 0).count();
-        long unreached = cells.stream().filter(Cell::isUnreached).count();
-        String left = secondsLeft < 90 ? secondsLeft + " s" : (secondsLeft + 30) / 60 + " min";
-        return Optional.of(
-                        "%s of %s done".formatted(done, cells.size())
-                                + (unreached > 0 ? ", " + unreached + " not reached" : "")
-                                + (secondsLeft > 0 && done + unreached < cells.size()
-                                        ? ", about " + left + " left"
-                                        : ""))
-                .filter(text -> !cells.isEmpty());
-    }
-
-    /// The races of the serial check come before the first pass.
-    String stage() {
-        return progressOfFirstPass()
-                .map(progress -> "first pass: " + progress)
-                .orElse(serial == null ? "" : "serial check: " + serial.counts());
+                serial,
+                account);
     }
 
     private List<String> ofCombinations() {
         List<String> sentences = new ArrayList<>();
-        progressOfFirstPass().ifPresent(progress -> sentences.add("First pass: " + progress));
         List<String> unreached =
-                firstPass().stream()
+                grid.stream()
+                        .filter(Cell::isOfFirstPass)
                         .filter(Cell::isUnreached)
                         .map(cell -> cell.service + " " + cell.event)
                         .map(String::strip)
@@ -104,11 +86,6 @@ public record SearchBounds(
         if (!unreached.isEmpty()) {
             sentences.add(
                     "No episode reached: " + Descriptions.firstOf(unreached, MAX_UNREACHED, "; "));
-        }
-        if (!grid.isEmpty()) {
-            sentences.add(
-                    "Combinations of service, event and fault: %s of %s tried"
-                            .formatted(grid.size() - untried(), grid.size()));
         }
         if (untried() > 0) {
             Map<String, Long> byFault =
@@ -132,9 +109,9 @@ public record SearchBounds(
         return sentences;
     }
 
+    /// What the page says beyond the [SummaryRows].
     public List<String> sentences() {
-        List<String> sentences = new ArrayList<>(serial == null ? List.of() : serial.sentences());
-        sentences.addAll(ofCombinations());
+        List<String> sentences = ofCombinations();
         if (longestUptimeNanos > 0) {
             sentences.add(
                     "Longest fault: %s; longest uptime of a node: %s"
@@ -157,9 +134,6 @@ public record SearchBounds(
         if (!unfired.isEmpty()) {
             sentences.add(
                     "Timers that never fired: " + Descriptions.firstOf(unfired, MAX_TIMERS, ", "));
-        }
-        if (!faultsOff.isEmpty()) {
-            sentences.add("Faults that were off: " + String.join(", ", faultsOff));
         }
         return sentences;
     }

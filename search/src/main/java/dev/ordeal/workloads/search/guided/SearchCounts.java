@@ -1,18 +1,25 @@
 package dev.ordeal.workloads.search.guided;
 
-import dev.ordeal.results.night.Signature;
+import dev.ordeal.checker.failure.FailureSite;
+import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.virtual.world.SyscallCounter;
+import dev.ordeal.workloads.search.experiment.Account;
+import dev.ordeal.workloads.search.experiment.Sighting;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.triage.KnownBugs;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -27,6 +34,9 @@ final class SearchCounts {
     /// The number of behaviours after each try that added some.
     private final NavigableMap<Integer, Integer> curve = new TreeMap<>(Map.of(0, 0));
 
+    /// For each try that was undecided only because of anomalies of the serial check, their sites.
+    private final List<List<FailureSite>> suspectTries = new ArrayList<>();
+
     private int tries;
     private long virtualNanos;
     private SyscallCounter.Counts syscalls = SyscallCounter.Counts.NONE;
@@ -35,6 +45,11 @@ final class SearchCounts {
     void add(Journal.Line line, Path plan) {
         Observation seen = line.lesson().observation();
         tries++;
+        if (seen.cause().equals(Observation.SERIAL_STEP)
+                && !seen.anomalies().isEmpty()
+                && line.evaluatedChecks() != null) {
+            suspectTries.add(seen.anomalies().stream().map(Anomaly::site).toList());
+        }
         results.merge(seen.result(), 1, Integer::sum);
         virtualNanos += seen.activeNanos();
         syscalls =
@@ -56,6 +71,39 @@ final class SearchCounts {
         }
     }
 
+    void add(Journal.Confirmation confirmation) {
+        discoveries.addAll(confirmation.discoveries());
+    }
+
+    /// A try with anomalies is violated if one of them was confirmed, and valid if all were dismissed.
+    private Map<ExitCode, Integer> results(Account account) {
+        Map<FailureSite, Sighting.Status> statuses = new HashMap<>();
+        account.sightings()
+                .forEach(seen ->
+                        statuses.merge(
+                                seen.anomaly().site(),
+                                seen.status(),
+                                BinaryOperator.minBy(Comparator.naturalOrder())));
+        Map<ExitCode, Integer> settled = new EnumMap<>(results);
+        for (List<FailureSite> sites : suspectTries) {
+            ExitCode result =
+                    switch (Collections.min(
+                            sites.stream()
+                                    .map(site ->
+                                            statuses.getOrDefault(
+                                                    site, Sighting.Status.UNCONFIRMED))
+                                    .toList())) {
+                        case CONFIRMED -> ExitCode.VIOLATED;
+                        case UNCONFIRMED -> ExitCode.UNDECIDED;
+                        case DISMISSED -> ExitCode.VALID;
+                    };
+            settled.merge(ExitCode.UNDECIDED, -1, Integer::sum);
+            settled.merge(result, 1, Integer::sum);
+        }
+        settled.values().removeIf(count -> count == 0);
+        return settled;
+    }
+
     private int behavioursAfter(int count) {
         return Objects.requireNonNull(curve.floorEntry(count)).getValue();
     }
@@ -70,10 +118,6 @@ final class SearchCounts {
                 && !seen.cause().equals(Observation.SERIAL_STEP);
     }
 
-    boolean hasFound(Signature signature) {
-        return discoveries.stream().anyMatch(found -> signature.equals(found.signature()));
-    }
-
     SearchSummary summary(
             Reach reach, SearchBounds bounds, KnownBugs known, boolean wasInterrupted) {
         Predicate<Discovery> isKnown =
@@ -84,7 +128,7 @@ final class SearchCounts {
                                 point -> behavioursAfter(Math.ceilDiv(tries * point, CURVE_POINTS)))
                         .toList();
         return new SearchSummary(
-                new EnumMap<>(results),
+                results(bounds.account()),
                 virtualNanos,
                 points,
                 reach,

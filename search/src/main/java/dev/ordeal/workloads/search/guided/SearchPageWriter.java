@@ -12,6 +12,9 @@ import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.search.coverage.Feature;
+import dev.ordeal.workloads.search.experiment.Account;
+import dev.ordeal.workloads.search.experiment.ListedExperiment;
+import dev.ordeal.workloads.search.experiment.Sighting;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.triage.Confirmed;
 import java.nio.file.Files;
@@ -20,6 +23,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -179,7 +183,9 @@ final class SearchPageWriter {
                         tested,
                         grid(summary),
                         bounds(summary),
-                        summary.curve())
+                        summary.curve(),
+                        new SummaryRows(summary, Integer.MAX_VALUE).lines(),
+                        experiments(summary.account()))
                 .write(directory);
         if (hasEnded) {
             new ResultsSite(results).refresh(Set.of());
@@ -203,7 +209,10 @@ final class SearchPageWriter {
                         : "unfinished",
                 hasVerdict
                         ? Objects.requireNonNullElse(why, summary.sentence())
-                        : "no new violation so far",
+                        : summary.account().anomalies(Sighting.Status.UNCONFIRMED).stream()
+                                .findFirst()
+                                .map(open -> "unconfirmed: " + open.anomaly().fullSentence())
+                                .orElse("no new violation so far"),
                 tries);
     }
 
@@ -286,6 +295,37 @@ final class SearchPageWriter {
         return cells;
     }
 
+    /// Within each kind, those that need a look come first.
+    private static List<SearchPage.Experiments> experiments(Account account) {
+        Map<List<?>, List<ListedExperiment>> groups =
+                account.experiments().stream()
+                        .sorted(
+                                Comparator.comparing(ListedExperiment::kind)
+                                        .thenComparing(
+                                                ListedExperiment::state, Comparator.reverseOrder()))
+                        .collect(
+                                Collectors.groupingBy(
+                                        one -> List.of(one.kind(), one.subject()),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+        return groups.values().stream().map(SearchPageWriter::row).toList();
+    }
+
+    private static SearchPage.Experiments row(List<ListedExperiment> group) {
+        Map<String, Long> states = new LinkedHashMap<>();
+        group.forEach(
+                one -> states.merge(SummaryRows.words(one.kind(), one.state()), 1L, Long::sum));
+        return new SearchPage.Experiments(
+                SummaryRows.heading(group.getFirst().kind()),
+                group.getFirst().subject(),
+                states,
+                group.stream()
+                        .map(ListedExperiment::reason)
+                        .filter(reason -> !reason.isEmpty())
+                        .distinct()
+                        .toList());
+    }
+
     private static List<String> bounds(SearchSummary summary) {
         List<String> sentences = new ArrayList<>();
         Optional.ofNullable(summary.bounds())
@@ -296,6 +336,10 @@ final class SearchPageWriter {
                         .sorted()
                         .map(String::valueOf)
                         .collect(Collectors.joining(", ", "Nodes: ", "")));
+        sentences.add(
+                summary.reach().events().entrySet().stream()
+                        .map(kinds -> kinds.getValue() + " " + kinds.getKey())
+                        .collect(Collectors.joining(", ", "Kinds of events: ", "")));
         summary.reach()
                 .milestones()
                 .forEach((what, isReached) ->

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.search.Tally;
 import dev.ordeal.workloads.search.Tally.Conclusion;
+import dev.ordeal.workloads.search.experiment.Account;
 import dev.ordeal.workloads.search.serial.SerialSummary;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.Comparator;
@@ -129,6 +130,10 @@ public record SearchSummary(
 
     /// Why the search proves too little, whatever it has found.
     public Optional<String> whyUndecided() {
+        Optional<String> anomaly = account().openAnomaly();
+        if (anomaly.isPresent() && !interrupted) {
+            return anomaly;
+        }
         return switch (tally().conclusion(NEEDED)) {
             case INTERRUPTED ->
                     Optional.of(
@@ -156,16 +161,31 @@ public record SearchSummary(
                                 .orElse("give it a longer --budget"));
     }
 
-    public Optional<String> whySerialIsUndecided() {
+    Account account() {
+        return bounds == null ? Account.EMPTY : bounds.account();
+    }
+
+    /// What it has tested and what is left, in a few lines for a terminal or a night.
+    public List<String> rows() {
+        return new SummaryRows(this, SummaryRows.MAX_ON_SCREEN).lines();
+    }
+
+    /// An anomaly that is still open, or a check that was never evaluated. Findings do not make up for either.
+    public Optional<String> whyUnaccounted() {
         return Optional.ofNullable(bounds)
                 .map(SearchBounds::serial)
                 .map(SerialSummary::whyUndecided)
-                .filter(why -> !why.isEmpty());
+                .filter(why -> !why.isEmpty())
+                .or(() ->
+                        account().unevaluatedChecks().stream()
+                                .findFirst()
+                                .map(check ->
+                                        "no try has evaluated the check \"%s\"".formatted(check)));
     }
 
     private Optional<String> whatWasNotExercised() {
-        if (whySerialIsUndecided().isPresent()) {
-            return whySerialIsUndecided();
+        if (whyUnaccounted().isPresent()) {
+            return whyUnaccounted();
         }
         if (!reach.faults().isEmpty() && !reach.faults().containsValue(true)) {
             return Optional.of("no fault took effect");

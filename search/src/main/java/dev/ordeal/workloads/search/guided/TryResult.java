@@ -89,6 +89,13 @@ record TryResult(
                 : List.of();
     }
 
+    List<String> evaluatedChecks() {
+        return tested.checks().entrySet().stream()
+                .filter(check -> check.getValue().tries() > 0)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     boolean didNotStart() {
         return cut == Outcome.Cause.NOT_STARTED || cut == Outcome.Cause.UNANSWERED;
     }

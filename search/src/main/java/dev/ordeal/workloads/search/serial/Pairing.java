@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.search.serial;
 
+import dev.ordeal.checker.serial.SerialCheck;
+import dev.ordeal.checker.serial.Variant;
 import dev.ordeal.workloads.plan.Episode.Request;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,5 +17,20 @@ record Pairing(String name, List<Request> preparation, Request a, Request b, boo
 
     List<Request> then(Request... requests) {
         return Stream.concat(preparation.stream(), Stream.of(requests)).toList();
+    }
+
+    Variant variant() {
+        return isRetry || !isSameRequest(a, b)
+                ? Variant.NONE
+                : Variant.of(
+                        preparation.stream().anyMatch(earlier -> isSameRequest(earlier, a)),
+                        a.operation().argument(),
+                        b.operation().argument());
+    }
+
+    private static boolean isSameRequest(Request one, Request other) {
+        return one.operation().f().equals(other.operation().f())
+                && SerialCheck.stepOf(one.operation().argument())
+                        == SerialCheck.stepOf(other.operation().argument());
     }
 }

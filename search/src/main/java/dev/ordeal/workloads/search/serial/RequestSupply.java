@@ -23,10 +23,14 @@ final class RequestSupply {
 
     static final int MAX_REPETITIONS = 12;
 
+    /// Most rate limits count the requests of a minute.
+    private static final long PACED_NANOS = 61_000_000_000L;
+
     final SerialCheck check;
     private final DescribedWorkload workload;
     private final long seed;
     private final List<String> operations;
+    private boolean isPaced;
 
     /// One execution of an operation. Its steps share their values.
     ///
@@ -142,7 +146,16 @@ final class RequestSupply {
 
     /// The pause between the requests of an episode and its reads.
     long settleNanos() {
-        return workload.own().orElseThrow().settle().toNanos();
+        return Math.max(isPaced ? PACED_NANOS : 0, workload.own().orElseThrow().settle().toNanos());
+    }
+
+    /// Lets all further episodes wait for a rate limit.
+    ///
+    /// @return false if they already do
+    boolean slowDown() {
+        boolean wasPaced = isPaced;
+        isPaced = true;
+        return !wasPaced;
     }
 
     /// The same request for another key.

@@ -68,11 +68,6 @@ final class RequestSurvey {
         return hasLearned || requests.isEmpty();
     }
 
-    /// Those with a request that may change something.
-    List<String> operations() {
-        return requests.stream().map(Request::operation).distinct().toList();
-    }
-
     void learn(SerialLesson lesson) {
         hasLearned = true;
         successes = lesson.successes();
@@ -195,6 +190,15 @@ final class RequestSurvey {
                 supply.of(a, ofA),
                 supply.of(b, ofB),
                 false);
+    }
+
+    /// The requests that get no crash, because none of their calls leaves work undone, or because no read shows their effect.
+    List<Request> uninterrupted() {
+        return samples.keySet().stream()
+                .filter(request ->
+                        sample(request).trace().crashes().isEmpty()
+                                || sample(request).effect().changedReads().isEmpty())
+                .toList();
     }
 
     /// For each request, its crashes and the lost answers of the outside services that it calls.

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.search.serial;
 
 import dev.ordeal.checker.EpisodeRecord;
+import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.checker.serial.PairResult;
 import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.SerialHistory;
@@ -16,21 +17,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// What a try with serial episodes has shown. A journal stores these components.
 ///
 /// @param problem why not all of its episodes ran; empty if they did
 /// @param samples of a survey, by the key of the first reference of each sequence
 /// @param successes of a survey, by the key of each warm-up that ended in a refusal, the number of requests before that
+/// @param metRateLimit whether a request was answered with HTTP 429
 public record SerialLesson(
         String problem,
         List<PairResult> pairs,
         Map<String, Sample> samples,
-        Map<String, Integer> successes)
+        Map<String, Integer> successes,
+        boolean metRateLimit)
         implements Serializable {
     /// For a try of which nothing is known.
     public static final SerialLesson NONE =
-            new SerialLesson("the try has no result", List.of(), Map.of(), Map.of());
+            new SerialLesson("the try has no result", List.of(), Map.of(), Map.of(), false);
 
     /// What a request does when it runs alone.
     record Sample(SerialHistory.Effect effect, StrikePoints trace) implements Serializable {}
@@ -40,13 +44,13 @@ public record SerialLesson(
         if (!plan.hasSerialEpisodes()) {
             return Optional.empty();
         }
-        SerialHistory history =
-                new SerialHistory(
-                        plan.spec().finalChecks().serialCheck().orElseThrow(), outcome.history());
-        List<PairResult> pairs = history.results();
         Map<String, Sample> samples = new TreeMap<>();
         Map<String, Integer> successes = new TreeMap<>();
         if (plan.strikes().isEmpty()) {
+            SerialHistory history =
+                    new SerialHistory(
+                            plan.spec().finalChecks().serialCheck().orElseThrow(),
+                            outcome.history());
             traces(plan, outcome)
                     .forEach((key, trace) ->
                             samples.put(key, new Sample(history.effectOf(key), trace)));
@@ -55,7 +59,33 @@ public record SerialLesson(
                         .ifPresent(count -> successes.put(episode.key(), count));
             }
         }
-        return Optional.of(new SerialLesson(problem(plan, outcome), pairs, samples, successes));
+        boolean metRateLimit =
+                IntStream.range(0, outcome.history().size())
+                        .anyMatch(index -> outcome.history().responses(index).status() == 429);
+        return Optional.of(
+                new SerialLesson(
+                        problem(plan, outcome),
+                        PairResult.allIn(outcome.judgement()),
+                        samples,
+                        successes,
+                        metRateLimit));
+    }
+
+    public SerialLesson withProblem(String other) {
+        return new SerialLesson(other, pairs, samples, successes, metRateLimit);
+    }
+
+    public List<Anomaly> anomalies() {
+        return pairs.stream().flatMap(pair -> pair.anomalies().stream()).toList();
+    }
+
+    /// The result of the pair that has a race or a retry on this key.
+    PairResult resultOf(String key) {
+        return pairs.stream()
+                .filter(pair -> pair.keys().contains(key))
+                .findFirst()
+                .orElseGet(() ->
+                        PairResult.notCompared("", List.of(key), "its key could not be created"));
     }
 
     private static String problem(Scenario plan, Outcome outcome) {

@@ -5,14 +5,16 @@ import dev.ordeal.checker.serial.PairResult;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.RunSpec;
-import dev.ordeal.workloads.search.serial.Suspects.Suspect;
+import dev.ordeal.workloads.search.experiment.Account.Topic;
+import dev.ordeal.workloads.search.experiment.ExperimentList;
+import dev.ordeal.workloads.search.experiment.ListedExperiment;
+import dev.ordeal.workloads.search.experiment.ListedExperiment.Kind;
+import dev.ordeal.workloads.search.experiment.ListedExperiment.State;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +25,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Hands out the serial tries of a search, and learns from their results. It is pure: the same results lead to the same tries.
+/// Lists the races and retries of a search, hands them out try by try, and enters their results into the [ExperimentList]. It is pure: the
+/// same results lead to the same tries.
 ///
 /// ```
 /// survey --> screening of races and retries --anomaly--> confirmation
@@ -36,39 +39,45 @@ public final class SerialSearch {
     /// A restart costs as much as many episodes.
     private static final int RETRIES_PER_TRY = 6;
 
-    private enum Stage {
-        SURVEY,
-        SCREENING,
-        CONFIRMATION
-    }
+    /// While there are both races and retries, one screening in this many has retries.
+    private static final int SCREENINGS_PER_RETRY = 3;
 
-    /// @param suspects those that a confirmation is for
-    private record Assignment(Stage stage, SerialTry planned, List<Suspect> suspects) {}
+    /// The episodes of one run.
+    ///
+    /// @param experiments the ids of its races and retries, by their keys; empty for the survey
+    public record Turn(List<Episode> episodes, Map<String, String> experiments) {}
 
+    private final ExperimentList list;
     private final RequestSupply supply;
     private final RequestSurvey survey;
     private final Predicate<String> isOwnPair;
-    private final SerialTally tally = new SerialTally();
-    private final Deque<Assignment> ready = new ArrayDeque<>();
+    private final Confirmations confirmations;
 
-    /// Each element has interferences of one pairing, which stay in one try.
-    private final Deque<List<Interference>> races = new ArrayDeque<>();
+    /// By their ids, the most promising first.
+    private final Map<String, Interference> interferences = new LinkedHashMap<>();
 
-    private final Deque<List<Interference>> retries = new ArrayDeque<>();
-    private final Set<Interference> plannedAgain = new HashSet<>();
-    private final Suspects suspects = new Suspects();
-    private final Map<Integer, Assignment> running = new HashMap<>();
+    /// The ids of those in a turn whose result has not come yet.
+    private final Set<String> planned = new HashSet<>();
+
+    private final Deque<Turn> ready = new ArrayDeque<>();
+    private int screenings;
 
     /// Begins with the survey.
     ///
     /// @param faults those that the search may inject
     /// @param isOwnPair whether a pair with this name is this shard's
-    public SerialSearch(RunSpec spec, List<Fault> faults, Predicate<String> isOwnPair) {
+    public SerialSearch(
+            RunSpec spec, List<Fault> faults, Predicate<String> isOwnPair, ExperimentList list) {
+        this.list = list;
         this.isOwnPair = isOwnPair;
         supply = new RequestSupply(spec);
         survey = new RequestSurvey(supply, new Interferences(spec.services(), faults));
+        confirmations = new Confirmations(list, interferences);
         if (!survey.isOver()) {
-            ready.add(new Assignment(Stage.SURVEY, survey.planned, List.of()));
+            list.awaitSurvey(Kind.RACE, Kind.RETRY);
+            ready.add(survey.planned.turn());
+        } else {
+            confirmations.dismissReplaced();
         }
     }
 
@@ -77,160 +86,239 @@ public final class SerialSearch {
         return new SplittableRandom(pair.hashCode()).nextInt(shards);
     }
 
-    /// Whether it has races or confirmations to hand out, now or after the tries that are running. These come before other faults.
-    public boolean isUrgent() {
-        return !ready.isEmpty()
-                || suspects.areWaiting()
-                || !races.isEmpty()
-                || running.values().stream()
-                        .anyMatch(assigned ->
-                                assigned.stage == Stage.SURVEY
-                                        || (assigned.stage == Stage.SCREENING
-                                                && !assigned.planned.hasRetries()));
+    public boolean awaitsSurvey() {
+        return !survey.isOver();
     }
 
-    public boolean isFinished() {
-        return !isUrgent() && retries.isEmpty() && running.isEmpty();
+    /// Whether it has something to hand out now.
+    public boolean hasTurn() {
+        return !ready.isEmpty() || due().findAny().isPresent();
     }
 
-    /// The episodes for the try with this index; empty if there are none at the moment. Retries come after all races.
-    public Optional<List<Episode>> assign(int index) {
-        Optional<Assignment> next =
-                Optional.ofNullable(ready.poll())
-                        .or(this::confirmation)
-                        .or(() ->
-                                screening(
-                                        races, batch -> SerialTry.size(batch) <= EPISODES_PER_TRY))
-                        .or(() ->
-                                isUrgent()
-                                        ? Optional.empty()
-                                        : screening(
-                                                retries, batch -> batch.size() <= RETRIES_PER_TRY));
-        next.ifPresent(assigned -> running.put(index, assigned));
-        return next.map(assigned -> assigned.planned.episodes);
+    /// Whether the results of its turns may give it more.
+    public boolean awaitsResults() {
+        return awaitsSurvey() || !planned.isEmpty();
     }
 
-    private Optional<Assignment> confirmation() {
-        List<Suspect> taken = suspects.take();
-        if (taken.isEmpty()) {
-            return Optional.empty();
+    /// The pending experiments, and those that only an earlier search has passed: not every change of a system shows in its files.
+    private Stream<ListedExperiment> due() {
+        return interferences.keySet().stream()
+                .filter(id -> !planned.contains(id))
+                .map(list::get)
+                .filter(experiment ->
+                        experiment.state() == State.PENDING
+                                || (experiment.state() == State.PASSED && experiment.runs() == 0));
+    }
+
+    /// The next try. Call it only if it [has one][#hasTurn].
+    public Turn takeTurn() {
+        if (!ready.isEmpty()) {
+            return ready.remove();
         }
-        List<Interference> showing =
-                taken.stream().flatMap(suspect -> suspect.now().stream()).toList();
-        boolean isIrreversible =
-                taken.stream().map(Suspect::anomaly).allMatch(Anomaly::cannotBeRepaired);
-        return Optional.of(
-                new Assignment(
-                        Stage.CONFIRMATION,
-                        SerialTry.confirming(supply, showing, isIrreversible),
-                        taken));
+        Set<String> suspectedPairs =
+                confirmations.withoutExperiment().stream()
+                        .map(open -> open.anomaly().pair())
+                        .collect(Collectors.toSet());
+        Kind preferred = ++screenings % SCREENINGS_PER_RETRY == 0 ? Kind.RETRY : Kind.RACE;
+        List<ListedExperiment> queue =
+                due().sorted(
+                                Comparator.comparing(ListedExperiment::hasResult)
+                                        .thenComparing(experiment ->
+                                                !suspectedPairs.contains(experiment.subject()))
+                                        .thenComparingInt(experiment ->
+                                                list.earlier.of(experiment.id()).lastSearch())
+                                        .thenComparing(experiment -> experiment.kind() != preferred)
+                                        .thenComparingInt(
+                                                experiment -> named(experiment.id()).rank())
+                                        .thenComparingInt(ListedExperiment::misses))
+                        .toList();
+        return screening(firstBatch(queue));
     }
 
-    private Optional<Assignment> screening(
-            Deque<List<Interference>> due, Predicate<List<Interference>> fits) {
-        if (due.isEmpty()) {
-            return Optional.empty();
+    /// Those of the first kind that fit into a try. Neighbours of one pairing and rank stay together, since they share their references.
+    private List<Interference> firstBatch(List<ListedExperiment> queue) {
+        Kind kind = queue.getFirst().kind();
+        Map<List<?>, List<Interference>> groups =
+                queue.stream()
+                        .filter(experiment -> experiment.kind() == kind)
+                        .limit(EPISODES_PER_TRY)
+                        .map(experiment -> named(experiment.id()))
+                        .collect(
+                                Collectors.groupingBy(
+                                        one -> List.of(one.pairing(), one.rank()),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+        List<Interference> batch = List.of();
+        for (List<Interference> group : groups.values()) {
+            List<Interference> larger = Stream.concat(batch.stream(), group.stream()).toList();
+            boolean fits =
+                    kind == Kind.RETRY
+                            ? larger.size() <= RETRIES_PER_TRY
+                            : SerialTry.size(larger) <= EPISODES_PER_TRY;
+            if (!fits && !batch.isEmpty()) {
+                break;
+            }
+            batch = larger;
         }
-        List<Interference> batch = new ArrayList<>(due.remove());
-        while (!due.isEmpty()
-                && fits.test(Stream.concat(batch.stream(), due.element().stream()).toList())) {
-            batch.addAll(due.remove());
+        return batch;
+    }
+
+    private Turn screening(List<Interference> batch) {
+        Turn turn = SerialTry.screening(supply, batch, survey.isLate()).turn();
+        planned.addAll(turn.experiments.values());
+        return turn;
+    }
+
+    private Interference named(String id) {
+        return Objects.requireNonNull(interferences.get(id), id);
+    }
+
+    /// About how many tries the pending experiments need.
+    public int remainingTries() {
+        int tries = 0;
+        for (Kind kind : List.of(Kind.RACE, Kind.RETRY)) {
+            List<ListedExperiment> pending =
+                    interferences.keySet().stream()
+                            .map(list::get)
+                            .filter(experiment ->
+                                    experiment.kind() == kind
+                                            && experiment.state() == State.PENDING)
+                            .toList();
+            tries +=
+                    pending.isEmpty()
+                            ? 0
+                            : Math.ceilDiv(pending.size(), firstBatch(pending).size());
         }
-        return Optional.of(screening(batch));
+        return tries;
     }
 
-    private Assignment screening(List<Interference> batch) {
-        return new Assignment(
-                Stage.SCREENING, SerialTry.screening(supply, batch, survey.isLate()), List.of());
-    }
-
-    /// Takes the result of a try that it has assigned.
-    public void learn(int index, SerialLesson lesson) {
-        Assignment assigned = Objects.requireNonNull(running.remove(index));
-        switch (assigned.stage) {
-            case SURVEY -> learnSurvey(lesson);
-            case SCREENING -> learnScreening(assigned.planned, lesson);
-            case CONFIRMATION -> learnConfirmation(assigned, lesson);
+    /// Takes the result of a [try][#takeTurn].
+    public void learn(Turn turn, SerialLesson lesson) {
+        if (turn.experiments.isEmpty()) {
+            learnSurvey(lesson);
+        } else {
+            learnScreening(turn, lesson);
+        }
+        if (lesson.problem().isEmpty()) {
+            confirmations.dismissReplaced();
         }
     }
 
     private void learnSurvey(SerialLesson lesson) {
         survey.learn(lesson);
-        Predicate<List<Interference>> isOwn =
-                ofPairing -> isOwnPair.test(ofPairing.getFirst().pairing().name());
-        survey.races().stream().filter(isOwn).forEach(races::add);
-        survey.retries().stream().filter(isOwn).forEach(retries::add);
-        Stream.concat(races.stream(), retries.stream()).flatMap(List::stream).forEach(tally::plan);
+        list.endSurvey(Kind.RACE, Kind.RETRY);
+        survey.unpaired.forEach((request, why) -> {
+            list.add(request.name(), Kind.RACE, request.name(), List.of(request.operation()));
+            list.markNotComparable(request.name(), why);
+        });
+        survey.harmless.forEach(request ->
+                list.remark(Topic.NOTE, request.name() + " changes nothing, and was not paired"));
+        survey.uninterrupted()
+                .forEach(request -> list.remark(Topic.NOT_INTERRUPTED, request.name()));
+        Stream.concat(survey.races().stream(), survey.retries().stream())
+                .flatMap(List::stream)
+                .filter(interference -> isOwnPair.test(interference.pairing().name()))
+                .forEach(this::add);
     }
 
-    private void learnScreening(SerialTry planned, SerialLesson lesson) {
-        if (!lesson.problem().isEmpty()) {
-            planInHalves(planned, lesson.problem());
+    private void add(Interference interference) {
+        Pairing pairing = interference.pairing();
+        String id = interference.id();
+        interferences.putIfAbsent(id, interference);
+        list.add(
+                id,
+                pairing.isRetry() ? Kind.RETRY : Kind.RACE,
+                pairing.name(),
+                Stream.of(pairing.a(), pairing.b())
+                        .map(request -> request.operation().f())
+                        .distinct()
+                        .toList());
+    }
+
+    private void learnScreening(Turn turn, SerialLesson lesson) {
+        turn.experiments.values().forEach(planned::remove);
+        noteAnomalies(turn, lesson);
+        if (slowsDown(turn.experiments, lesson)) {
             return;
         }
-        Set<String> unjudged = new LinkedHashSet<>(planned.tested.keySet());
-        for (PairResult result : lesson.pairs()) {
-            tally.addRemarks(result);
-            List<Interference> missed = new ArrayList<>();
-            for (String key : result.keys()) {
-                Interference interference = Objects.requireNonNull(planned.tested.get(key));
-                unjudged.remove(key);
-                if (result.missed().contains(key) && plannedAgain.add(interference)) {
-                    missed.add(interference);
-                } else {
-                    tally.add(interference, key, result);
-                }
+        if (!lesson.problem().isEmpty()) {
+            planInHalves(turn, lesson.problem());
+            return;
+        }
+        addRemarks(lesson);
+        turn.experiments.forEach((key, id) -> {
+            PairResult result = lesson.resultOf(key);
+            if (result.missed().contains(key)) {
+                list.countMiss(
+                        id, "in two attempts, this fault never came: " + named(id).faultText());
+            } else if (!result.doubt().isEmpty()) {
+                list.markNotComparable(id, result.doubt());
+            } else if (result.matched().contains(key)) {
+                list.countRun(id, /* isViolated= */ false);
             }
-            if (!missed.isEmpty()) {
-                (planned.hasRetries() ? retries : races).add(missed);
-            }
-            for (Anomaly anomaly : result.anomalies()) {
-                suspects.add(anomaly, anomaly.keys().stream().map(planned.tested::get).toList());
+        });
+    }
+
+    /// Takes only the anomalies of a try. They count even if the end of the search has cut it short.
+    public void noteAnomalies(Turn turn, SerialLesson lesson) {
+        for (Anomaly anomaly : lesson.anomalies()) {
+            for (String key : anomaly.keys()) {
+                list.see(named(Objects.requireNonNull(turn.experiments.get(key))).showing(anomaly));
             }
         }
-        unjudged.forEach(key ->
-                tally.doubt(
-                        Objects.requireNonNull(planned.tested.get(key)),
-                        "its key could not be created"));
+    }
+
+    /// Slows down if a rate limit may have spoiled a run. That run then does not count as an attempt.
+    private boolean slowsDown(Map<String, String> experiments, SerialLesson lesson) {
+        boolean slowsDown =
+                lesson.metRateLimit()
+                        && experiments.keySet().stream()
+                                .anyMatch(key ->
+                                        !lesson.resultOf(key).doubt().isEmpty()
+                                                || lesson.resultOf(key).missed().contains(key))
+                        && supply.slowDown();
+        if (slowsDown) {
+            list.remark(
+                    Topic.NOTE,
+                    "after an HTTP 429, the serial check waited a minute in each episode");
+        }
+        return slowsDown;
+    }
+
+    private void addRemarks(SerialLesson lesson) {
+        for (PairResult result : lesson.pairs()) {
+            result.noise().forEach(field -> list.remark(Topic.NOISE, field));
+            result.notes().forEach(note -> list.remark(Topic.NOTE, note));
+            result.accepted()
+                    .forEach(anomaly ->
+                            list.remark(Topic.HIDDEN, "accepted: " + anomaly.site().inWords()));
+        }
     }
 
     /// One pairing that ends a try must not take the others with it.
-    private void planInHalves(SerialTry failed, String problem) {
-        Map<Pairing, List<Interference>> byPairing =
-                failed.tested.values().stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        Interference::pairing,
-                                        LinkedHashMap::new,
-                                        Collectors.toList()));
-        if (byPairing.size() == 1) {
-            failed.tested.values().forEach(interference -> tally.doubt(interference, problem));
+    private void planInHalves(Turn failed, String problem) {
+        List<List<Interference>> pairings =
+                SerialTry.byPairing(failed.experiments.values().stream().map(this::named).toList());
+        if (pairings.size() == 1) {
+            failed.experiments.values().forEach(id -> list.markNotComparable(id, problem));
             return;
         }
-        List<List<Interference>> all = List.copyOf(byPairing.values());
+        int middle = pairings.size() / 2;
         for (List<List<Interference>> half :
-                List.of(all.subList(0, all.size() / 2), all.subList(all.size() / 2, all.size()))) {
+                List.of(pairings.subList(0, middle), pairings.subList(middle, pairings.size()))) {
             ready.add(screening(half.stream().flatMap(List::stream).toList()));
         }
     }
 
-    private void learnConfirmation(Assignment assigned, SerialLesson lesson) {
-        lesson.pairs().forEach(tally::addRemarks);
-        List<Suspect> explained = new ArrayList<>();
-        for (Suspect suspect : assigned.suspects) {
-            if (tally.conclude(suspect.anomaly(), lesson)) {
-                explained.add(suspect);
-            }
-        }
-        List<Anomaly> confirmed =
-                lesson.pairs().stream()
-                        .flatMap(result -> result.anomalies().stream())
-                        .filter(Anomaly::isConfirmed)
-                        .toList();
-        suspects.conclude(assigned.suspects, confirmed, explained);
+    /// The run that would confirm the gravest open anomalies; empty if none is due. Asking changes nothing.
+    public Optional<Turn> nextConfirmation() {
+        return confirmations.next(supply).map(SerialTry::turn);
     }
 
-    public SerialSummary summary() {
-        return tally.summary(survey, suspects.open());
+    /// Takes the result of such a run, with the experiments of its turn.
+    public void learnConfirmation(Map<String, String> experiments, SerialLesson lesson) {
+        boolean isAttempt = !slowsDown(experiments, lesson);
+        addRemarks(lesson);
+        confirmations.learn(experiments, lesson, isAttempt);
     }
 }

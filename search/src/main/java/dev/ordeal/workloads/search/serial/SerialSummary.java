@@ -1,30 +1,39 @@
 package dev.ordeal.workloads.search.serial;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.checker.linear.Descriptions;
-import java.util.ArrayList;
+import dev.ordeal.workloads.search.experiment.Account;
+import dev.ordeal.workloads.search.experiment.ListedExperiment;
+import dev.ordeal.workloads.search.experiment.ListedExperiment.Kind;
+import dev.ordeal.workloads.search.experiment.ListedExperiment.State;
+import dev.ordeal.workloads.search.experiment.Sighting;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the serial check has compared in a search, by the names of the pairs. The files of a search store these components.
+/// The serial part of an [Account], by the names of the pairs. `--json` prints these components, and the shards of 0.3.0 have no others.
 ///
+/// @param suspected the pairs with an anomaly that is neither confirmed nor explained
 /// @param notReached the pairs that the budget did not reach, or not at every call
 /// @param noise the fields that were not compared, because they differ between equal serial runs
 /// @param whyUndecided empty if the search may be valid
 public record SerialSummary(
         List<String> passed,
         List<String> violated,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> suspected,
         List<Gap> notCompared,
         List<String> notReached,
         List<String> noise,
         List<String> notes,
         String whyUndecided) {
-    private static final int MAX_NAMES = 12;
+    private static final int MAX_NAMES = 6;
 
     public static final SerialSummary OF_REPLICATED_SYSTEM =
             new SerialSummary(
+                    List.of(),
                     List.of(),
                     List.of(),
                     List.of(new Gap("all pairs", "the system is not searched as an application")),
@@ -36,11 +45,36 @@ public record SerialSummary(
     /// A pair or a request that could not be compared, wholly or in part.
     public record Gap(String name, String why) {}
 
+    public static SerialSummary of(Account account) {
+        return new SerialSummary(
+                names(account, State.PASSED),
+                names(account, State.VIOLATED),
+                names(account, State.SUSPECTED),
+                account.pairs(State.NOT_COMPARABLE).stream()
+                        .map(pair -> new Gap(pair.subject(), pair.reason()))
+                        .toList(),
+                account.unlisted().contains(Kind.RACE)
+                        ? List.of("all, since no request was surveyed")
+                        : names(account, State.PENDING),
+                account.remarksOn(Account.Topic.NOISE).stream().sorted().toList(),
+                Stream.concat(
+                                account.anomalies(Sighting.Status.DISMISSED).stream()
+                                        .map(Sighting::sentence),
+                                account.remarksOn(Account.Topic.NOTE).stream())
+                        .toList(),
+                account.whySerialIsUndecided().orElse(""));
+    }
+
+    private static List<String> names(Account account, State state) {
+        return account.pairs(state).stream().map(ListedExperiment::subject).toList();
+    }
+
     /// The result of two shards, which have different pairs.
     public SerialSummary plus(SerialSummary other) {
         return new SerialSummary(
                 union(passed, other.passed),
                 union(violated, other.violated),
+                union(suspected, other.suspected),
                 union(notCompared, other.notCompared),
                 union(notReached, other.notReached),
                 union(noise, other.noise),
@@ -52,31 +86,22 @@ public record SerialSummary(
         return Stream.concat(one.stream(), other.stream()).distinct().toList();
     }
 
-    public List<String> sentences() {
-        List<String> sentences = new ArrayList<>();
-        sentences.add(
-                passed.isEmpty()
-                                && violated.isEmpty()
-                                && notCompared.isEmpty()
-                                && notReached.isEmpty()
-                        ? "Serial check: no operation changes anything, so nothing was compared"
-                        : "Serial check of races and retries: " + counts());
-        sentences.addAll(gapsInWords());
-        if (!notReached.isEmpty()) {
-            sentences.add("Not reached before the search ended: " + some(notReached));
-        }
-        if (!noise.isEmpty()) {
-            sentences.add(
-                    "Ignored, because they differ between equal serial runs: "
-                            + String.join(", ", noise));
-        }
-        notes.forEach(note -> sentences.add("Note: " + note));
-        return sentences;
+    /// Scripts read this line.
+    public String headline() {
+        return Stream.of(passed, violated, suspected, notCompared, notReached)
+                        .allMatch(List::isEmpty)
+                ? "Serial check: no operation changes anything, so nothing was compared"
+                : "Serial check of races and retries: " + counts();
     }
 
     public String counts() {
         return "%s passed, %s violated, %s not compared, %s not reached"
-                .formatted(passed.size(), violated.size(), notCompared.size(), notReached.size());
+                        .formatted(
+                                passed.size(),
+                                violated.size(),
+                                notCompared.size(),
+                                notReached.size())
+                + (suspected.isEmpty() ? "" : ", " + suspected.size() + " suspected");
     }
 
     /// One sentence for each reason why pairs were not compared.

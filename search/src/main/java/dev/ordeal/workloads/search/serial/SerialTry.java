@@ -10,12 +10,14 @@ import dev.ordeal.workloads.plan.Episode.Recovery;
 import dev.ordeal.workloads.plan.Episode.Request;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The episodes of one try, with what each was planned for.
@@ -33,6 +35,10 @@ final class SerialTry {
 
     /// An interrupted request may have left a lock with a lease, so a confirmation retries it only after this time.
     private static final long LEASE_NANOS = 120 * SECOND;
+
+    /// One more than needed, since a hold may be missed.
+    private static final int CONFIRMING_ROUNDS =
+            Math.max(SerialCheck.CONFIRMING_EPISODES + 1, SerialCheck.CONFIRMING_CONTROLS);
 
     final List<Episode> episodes = new ArrayList<>();
 
@@ -64,7 +70,7 @@ final class SerialTry {
         return planned;
     }
 
-    /// Has all that the check needs for a violation, for interferences of one pairing.
+    /// Has all that the check needs for a violation. The interferences come early, because the record of a long run lacks the calls in its middle.
     ///
     /// @param isIrreversible whether it only has to confirm anomalies that no recovery can repair
     static SerialTry confirming(
@@ -72,17 +78,14 @@ final class SerialTry {
         SerialTry planned = new SerialTry(supply);
         List<List<Request>> sequences = sequences(interferences);
         planned.warmUp(interferences);
-        for (int i = 0; i < SerialCheck.CONFIRMING_REFERENCES / 2; i++) {
-            planned.addReferences(sequences);
+        planned.addReferences(sequences);
+        for (int round = 0; round < CONFIRMING_ROUNDS; round++) {
+            for (List<Interference> ofPairing : byPairing(interferences)) {
+                ofPairing.forEach(interference -> planned.addTest(interference, LEASE_NANOS));
+                planned.addControl(ofPairing.get(round % ofPairing.size()));
+            }
         }
-        // One round more than needed, since a hold may be missed.
-        for (int i = 0;
-                i < Math.max(SerialCheck.CONFIRMING_EPISODES + 1, SerialCheck.CONFIRMING_CONTROLS);
-                i++) {
-            planned.addControl(interferences.get(i % interferences.size()));
-            interferences.forEach(interference -> planned.addTest(interference, LEASE_NANOS));
-        }
-        for (int i = 0; i < SerialCheck.CONFIRMING_REFERENCES / 2; i++) {
+        for (int i = 1; i < SerialCheck.CONFIRMING_REFERENCES; i++) {
             planned.addReferences(sequences);
         }
         planned.readAgainAfter(
@@ -94,6 +97,23 @@ final class SerialTry {
     /// The number of episodes of a [#screening], without its warm-up.
     static int size(List<Interference> interferences) {
         return interferences.size() + 2 * sequences(interferences).size();
+    }
+
+    /// The same for a [confirmation][#confirming].
+    static int sizeOfConfirmation(List<Interference> interferences) {
+        return CONFIRMING_ROUNDS * (interferences.size() + byPairing(interferences).size())
+                + SerialCheck.CONFIRMING_REFERENCES * sequences(interferences).size();
+    }
+
+    static List<List<Interference>> byPairing(Collection<Interference> interferences) {
+        return List.copyOf(
+                interferences.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Interference::pairing,
+                                        LinkedHashMap::new,
+                                        Collectors.toList()))
+                        .values());
     }
 
     private static List<List<Request>> sequences(List<Interference> interferences) {
@@ -114,8 +134,10 @@ final class SerialTry {
                 .toList();
     }
 
-    boolean hasRetries() {
-        return tested.values().stream().anyMatch(interference -> interference.pairing().isRetry());
+    SerialSearch.Turn turn() {
+        Map<String, String> experiments = new LinkedHashMap<>();
+        tested.forEach((key, interference) -> experiments.put(key, interference.id()));
+        return new SerialSearch.Turn(episodes, experiments);
     }
 
     static List<Operation> operations(List<Request> sequence) {

@@ -1,5 +1,5 @@
-/// Plans the episodes of the serial check: a survey of each request alone, then races and retries with their references, and a try of its
-/// own for each anomaly, which confirms it. Start reading at [SerialSearch].
+/// Plans the episodes of the serial check: a survey of each request alone, then races and retries with their references, and a run that
+/// confirms their anomalies. Start reading at [SerialSearch].
 @NullMarked
 package dev.ordeal.workloads.search.serial;
 

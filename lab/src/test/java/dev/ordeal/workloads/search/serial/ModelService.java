@@ -1,0 +1,238 @@
+package dev.ordeal.workloads.search.serial;
+
+import dev.ordeal.checker.serial.Anomaly;
+import dev.ordeal.checker.serial.PairResult;
+import dev.ordeal.checker.serial.Purpose;
+import dev.ordeal.checker.serial.SerialCheck;
+import dev.ordeal.checker.serial.SerialHistory;
+import dev.ordeal.checker.serial.Variant;
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.workloads.plan.Episode;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.search.guided.Space;
+import dev.ordeal.workloads.workload.DescribedWorkload;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Gives the lessons of serial tries without running them. Its operations change the same read with three writes each, of which the last
+/// is beyond the limit of a first batch, and can be interrupted after the first.
+public final class ModelService {
+    public static final List<String> WRITES =
+            List.of("call UPDATE items", "call INSERT events", "call INSERT audit");
+
+    public enum Behaviour {
+        CORRECT,
+        LOSES_UPDATE,
+        DUPLICATES,
+        /// Looks like a lost update, but not in a confirmation.
+        FLICKERS,
+        /// The same, and the controls of a confirmation show it too.
+        VARIES_IN_CONTROL,
+        /// Loses an update, but the fault never comes in a confirmation.
+        ELUSIVE,
+        /// Loses an update, but a confirmation gets HTTP 429 unless it waits.
+        RATE_LIMITED,
+        MISSED,
+        ENDS_THE_TRY
+    }
+
+    private final BiFunction<String, String, Behaviour> behaviours;
+
+    /// A service that behaves as `behaviours` says for each pair and call.
+    public ModelService(BiFunction<String, String, Behaviour> behaviours) {
+        this.behaviours = behaviours;
+    }
+
+    public static RunSpec describe(Path directory, List<String> operations) throws IOException {
+        String description =
+                """
+                services:
+                  db: {start: [sleep, "1"], ports: [5000]}
+                  api: {start: [sleep, "1"], ports: {client: 8000}}
+                serial: true
+                checks: {names are unique: {unique: /name, http: GET /users}}
+                operations:
+                  item: {http: "GET /{key}", at: end}
+                """
+                        + operations.stream()
+                                .map("  %1$s: {http: \"POST /{key}/%1$s\"}\n"::formatted)
+                                .collect(Collectors.joining());
+        RunSpec calm =
+                new RunSpec(
+                        new DescribedWorkload(OwnLoad.OPERATIONS, null, 1),
+                        Files.writeString(directory.resolve("ordeal.yaml"), description).toString(),
+                        List.of(),
+                        Duration.ofSeconds(5),
+                        1,
+                        2,
+                        10,
+                        40,
+                        2,
+                        Duration.ofSeconds(1),
+                        RunSpec.ClusterKind.VIRTUAL,
+                        null,
+                        true,
+                        false);
+        return calm.with(Space.defaultFaults(calm));
+    }
+
+    public SerialLesson run(List<Episode> episodes) {
+        List<Episode> tests = testsIn(episodes);
+        if (tests.isEmpty()) {
+            return surveyed(episodes);
+        }
+        boolean confirms = episodes.stream().anyMatch(episode -> has(Purpose.CONTROL, episode));
+        if (!with(tests, Behaviour.ENDS_THE_TRY).isEmpty()) {
+            return SerialLesson.NONE.withProblem("the system did not recover");
+        }
+        boolean isThrottled =
+                confirms
+                        && !with(tests, Behaviour.RATE_LIMITED).isEmpty()
+                        && tests.getFirst().pauseNanos() < Duration.ofMinutes(1).toNanos();
+        List<PairResult> results = new ArrayList<>();
+        tests.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                ModelService::pair, TreeMap::new, Collectors.toList()))
+                .forEach((pair, own) ->
+                        results.add(
+                                isThrottled
+                                        ? PairResult.notCompared(
+                                                pair,
+                                                with(own, Behaviour.values()),
+                                                "it got different answers")
+                                        : result(pair, own, confirms)));
+        return new SerialLesson("", results, Map.of(), Map.of(), isThrottled);
+    }
+
+    private static SerialLesson surveyed(List<Episode> episodes) {
+        List<StrikePoints.Point> holds =
+                WRITES.stream()
+                        .map(call ->
+                                new StrikePoints.Point("api", call, 1, WRITES.indexOf(call) / 2))
+                        .toList();
+        SerialLesson.Sample sample =
+                new SerialLesson.Sample(
+                        new SerialHistory.Effect(List.of("item"), false, ""),
+                        new StrikePoints(holds, holds.subList(0, 1), true, 1));
+        return new SerialLesson(
+                "",
+                List.of(),
+                episodes.stream()
+                        .filter(episode -> episode.first() != null)
+                        .collect(Collectors.toMap(Episode::key, episode -> sample)),
+                Map.of(),
+                false);
+    }
+
+    private PairResult result(String pair, List<Episode> tests, boolean confirms) {
+        List<String> keys = with(tests, Behaviour.values());
+        if (confirms && !with(tests, Behaviour.VARIES_IN_CONTROL).isEmpty()) {
+            return new PairResult(
+                    pair,
+                    keys,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    "it varies",
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of("item/n"));
+        }
+        List<String> lost =
+                confirms
+                        ? with(tests, Behaviour.LOSES_UPDATE, Behaviour.RATE_LIMITED)
+                        : with(
+                                tests,
+                                Behaviour.LOSES_UPDATE,
+                                Behaviour.RATE_LIMITED,
+                                Behaviour.FLICKERS,
+                                Behaviour.VARIES_IN_CONTROL,
+                                Behaviour.ELUSIVE);
+        return new PairResult(
+                pair,
+                keys,
+                confirms
+                        ? with(tests, Behaviour.CORRECT, Behaviour.FLICKERS)
+                        : with(tests, Behaviour.CORRECT),
+                confirms
+                        ? with(tests, Behaviour.MISSED, Behaviour.ELUSIVE)
+                        : with(tests, Behaviour.MISSED),
+                Stream.of(
+                                anomaly(
+                                        pair,
+                                        "item/rows",
+                                        Anomaly.Kind.DUPLICATE,
+                                        confirms,
+                                        with(tests, Behaviour.DUPLICATES)),
+                                anomaly(pair, "item/n", Anomaly.Kind.LOST_UPDATE, confirms, lost))
+                        .filter(anomaly -> !anomaly.keys().isEmpty())
+                        .toList(),
+                "",
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    private static Anomaly anomaly(
+            String pair, String field, Anomaly.Kind kind, boolean isConfirmed, List<String> keys) {
+        return new Anomaly(
+                pair,
+                Variant.NONE,
+                field,
+                kind,
+                isConfirmed,
+                keys,
+                "",
+                List.of(),
+                List.of(),
+                List.of(new Anomaly.Row(field, List.of("2", "2", "1"))));
+    }
+
+    private List<String> with(List<Episode> tests, Behaviour... wanted) {
+        return tests.stream()
+                .filter(test -> List.of(wanted).contains(behaviours.apply(pair(test), call(test))))
+                .map(Episode::key)
+                .toList();
+    }
+
+    /// The races and retries.
+    public static List<Episode> testsIn(List<Episode> episodes) {
+        return episodes.stream()
+                .filter(episode -> has(Purpose.RACE, episode) || has(Purpose.RETRY, episode))
+                .toList();
+    }
+
+    private static boolean has(Purpose purpose, Episode episode) {
+        return episode.purpose().equals(purpose.label());
+    }
+
+    public static String pair(Episode test) {
+        return has(Purpose.RETRY, test)
+                ? SerialCheck.retryName(hit(test))
+                : SerialCheck.pairName(hit(test), test.during().getFirst().operation().f());
+    }
+
+    /// The operation that meets the fault.
+    public static String hit(Episode test) {
+        return Objects.requireNonNull(test.first()).operation().f();
+    }
+
+    public static String call(Episode test) {
+        return Objects.requireNonNull(test.strike().orElseThrow().trigger()).event();
+    }
+}
