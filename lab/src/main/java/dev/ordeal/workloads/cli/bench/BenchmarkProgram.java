@@ -20,7 +20,8 @@ record BenchmarkProgram(String name, String workload, List<String> sources) {
             List.of(
                     new BenchmarkProgram(
                             "raft", "register", List.of("server.c", "client.c", "wire.h")),
-                    new BenchmarkProgram("app", "operations", List.of("app.c", "check.c")));
+                    new BenchmarkProgram("app", "operations", List.of("app.c", "check.c")),
+                    new BenchmarkProgram("notes", "operations", List.of("notes.c")));
 
     private static final Pattern BUG = Pattern.compile("(?m)^ *// BUG (\\S+)$");
 
