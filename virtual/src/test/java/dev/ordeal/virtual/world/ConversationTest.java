@@ -3,12 +3,15 @@ package dev.ordeal.virtual.world;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.virtual.protocol.Access;
+import dev.ordeal.virtual.protocol.CallEffect;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +75,33 @@ final class ConversationTest {
         client.write(ISO_8859_1.encode(MULTI));
         assertThat(write(client, INCR)).isEqualTo("call INCR seat:#");
         assertThat(recorded()).hasSize(2);
+    }
+
+    private @Nullable Access accessOf(String text) throws IOException {
+        String unused = name(client, text);
+        Access access = client.accessOfWrite(text.getBytes(ISO_8859_1), text.length());
+        client.write(ISO_8859_1.encode(text));
+        return access;
+    }
+
+    @Test
+    void aPipelineHasTheNameOfItsFirstCommandAndTheAccessOfAll() throws IOException {
+        assertThat(name(client, "GET n\r\n" + INCR)).isEqualTo("call GET n");
+        assertThat(accessOf("GET n\r\n" + INCR))
+                .isEqualTo(
+                        new Access(
+                                CallEffect.WRITE,
+                                List.of("n", "seat:#"),
+                                List.of("seat:#"),
+                                0,
+                                true));
+        assertThat(recorded().getLast()).contains("\"writes\":[\"seat:#\"],\"transaction\":0");
+    }
+
+    @Test
+    void anEncryptedCallMayWriteButItsHandshakeDoesNot() throws IOException {
+        assertThat(accessOf("\26\3\1\0\6\1hello")).isEqualTo(Access.NONE);
+        assertThat(accessOf("\27\3\3\0\6secret")).isEqualTo(Access.UNKNOWN);
     }
 
     @Test

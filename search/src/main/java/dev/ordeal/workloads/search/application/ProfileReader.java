@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.search.application;
 
+import static dev.ordeal.checker.history.Outcome.OK;
 import static dev.ordeal.workloads.search.strategy.Window.MILLI;
 
 import dev.ordeal.checker.EpisodeRecord;
@@ -54,11 +55,8 @@ final class ProfileReader {
     /// One request of the survey.
     ///
     /// @param trace without the polls after its answer
-    private record Request(
-            String purpose, Operation operation, RequestTrace trace, List<Step> withPolls) {
-        String kind() {
-            return operation.f();
-        }
+    record Request(
+            String purpose, String kind, boolean isOk, RequestTrace trace, List<Step> withPolls) {
 
         List<Step> steps() {
             return trace.steps();
@@ -120,7 +118,8 @@ final class ProfileReader {
                 requests.add(
                         new Request(
                                 episode.purpose(),
-                                sent.getFirst(),
+                                sent.getFirst().f(),
+                                sent.getFirst().outcome() == OK,
                                 caused.keeping(step ->
                                         !caused.isLate(step) || !polls.contains(Site.of(step))),
                                 caused.steps()));
@@ -188,9 +187,7 @@ final class ProfileReader {
     }
 
     private static Predicate<Request> isOkOf(String kind) {
-        return request ->
-                request.kind().equals(kind)
-                        && request.operation.outcome() == dev.ordeal.checker.history.Outcome.OK;
+        return request -> request.kind().equals(kind) && request.isOk;
     }
 
     /// The requests of clients that had logged in.
@@ -264,7 +261,7 @@ final class ProfileReader {
                 || step.role() == Role.SYNC;
     }
 
-    private static EventPoint point(
+    static EventPoint point(
             Step step, Request request, List<String> preparation, boolean needsNewClient) {
         return new EventPoint(
                 Site.of(step),
