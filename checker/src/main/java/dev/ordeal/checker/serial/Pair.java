@@ -42,6 +42,11 @@ record Pair(List<Actor> preparation, Actor a, Actor b, boolean isRetry, Variant 
         return isRetry ? SerialCheck.retryName(a.name()) : SerialCheck.pairName(a.name(), b.name());
     }
 
+    /// The fields in which it may differ from its references.
+    List<String> acceptedBy(SerialCheck check) {
+        return check.accepted().getOrDefault(name(), List.of());
+    }
+
     /// The preparation, followed by some requests.
     List<Actor> then(Actor... actors) {
         return Stream.concat(preparation.stream(), Stream.of(actors)).toList();

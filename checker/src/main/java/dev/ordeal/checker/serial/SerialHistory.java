@@ -88,6 +88,24 @@ public final class SerialHistory {
                 trees);
     }
 
+    /// For the history of a finding, which has one pair. Empty if its references cannot be used.
+    public Optional<Exposure> exposureOf(String field) {
+        return grouped(Set.of(Purpose.RACE, Purpose.RETRY), Pair::of).keySet().stream()
+                .findFirst()
+                .filter(pair -> References.whyUnusable(referencesOf(pair.sequences())).isEmpty())
+                .map(pair -> {
+                    Map<List<Actor>, List<KeyHistory>> serial = referencesOf(pair.sequences());
+                    return Exposure.of(
+                            field,
+                            check,
+                            pair,
+                            new References(
+                                    serial,
+                                    reader(serial, List.of()),
+                                    episode -> episode.rounds().getLast()));
+                });
+    }
+
     /// The effect of the last request of the reference with this key. The history needs the references without that request, too.
     public Effect effectOf(String key) {
         KeyHistory episode = withKey(key).filter(found -> !found.requests().isEmpty()).orElse(null);

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -123,6 +126,68 @@ final class SerialCheckTest {
 
     private Finding judge(Runnable test) {
         return check().judge(history(serial.apply(2), test));
+    }
+
+    private Exposure exposure(String field) {
+        return new SerialHistory(
+                        check(), history(serial.apply(2), race(200, secondStatus, serial.apply(2))))
+                .exposureOf(field)
+                .orElseThrow();
+    }
+
+    /// Why a later version of the service could not show an anomaly of this one.
+    private static Optional<String> lostBy(Exposure found, Consumer<SerialCheckTest> change) {
+        SerialCheckTest later = new SerialCheckTest();
+        change.accept(later);
+        return found.lostIn(later.exposure(found.field()));
+    }
+
+    @Test
+    void aWrongFieldCanOnlyShowAgainWhileTheReferencesShowAndChangeIt() {
+        Exposure found = exposure("item/count");
+        AtomicLong clock = new AtomicLong();
+
+        assertThat(lostBy(found, later -> later.serial = done -> count(10L * done))).isEmpty();
+        assertThat(lostBy(found, later -> later.serial = SerialCheckTest::rows).orElseThrow())
+                .contains("no longer show item/count");
+        assertThat(
+                        lostBy(
+                                        found,
+                                        later ->
+                                                later.serial =
+                                                        done -> count(clock.incrementAndGet()))
+                                .orElseThrow())
+                .contains("differs between equal serial runs");
+        assertThat(lostBy(found, later -> later.serial = done -> count(0)).orElseThrow())
+                .contains("no longer change");
+        assertThat(lostBy(found, later -> later.ignored = List.of("item/count")).orElseThrow())
+                .contains("no longer compares");
+        assertThat(
+                        lostBy(
+                                        found,
+                                        later ->
+                                                later.accepted =
+                                                        Map.of("add + add", List.of("item")))
+                                .orElseThrow())
+                .contains("no longer compares");
+    }
+
+    @Test
+    void aLimitCanOnlyBeExceededAgainWhileThePairReachesIt() {
+        serial = done -> count(Math.min(1, done));
+        Exposure ofRefusal = Exposure.assumed(SerialCheck.ANSWERS);
+
+        assertThat(lostBy(exposure("item/count"), later -> {}).orElseThrow())
+                .contains("now changes item/count too");
+        assertThat(lostBy(ofRefusal, later -> {}).orElseThrow())
+                .contains("neither request is refused");
+        assertThat(lostBy(ofRefusal, later -> later.secondStatus = 409)).isEmpty();
+    }
+
+    @Test
+    void aListThatIsAlwaysEmptyStillCountsAsShown() {
+        assertThat(lostBy(Exposure.assumed("item/rows"), later -> later.serial = done -> rows(0)))
+                .isEmpty();
     }
 
     private PairResult result(Runnable test) {

@@ -6,6 +6,7 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.serial.Exposure;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.fault.Course;
@@ -99,7 +100,8 @@ final class RetestTest {
                         withOneRead().ignoring(List.of("election")),
                         bug("commit"),
                         N1_LEADS,
-                        List.of("pause"));
+                        List.of("pause"),
+                        Exposure.assumed("room/booked"));
         Path file = directory.resolve("new/kept.json");
         RegressionFile.write(kept, file);
 
@@ -190,7 +192,7 @@ final class RetestTest {
                 .contains("could not tell", "after 1 try");
         assertThat(
                         retest().atMost(2)
-                                .run(new Regression(plan(), null, N1_LEADS, List.of("kill")))
+                                .run(new Regression(plan(), null, N1_LEADS, List.of("kill"), null))
                                 .sentence())
                 .contains("could not tell", "inject kill");
     }

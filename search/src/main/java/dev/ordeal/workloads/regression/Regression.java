@@ -5,6 +5,9 @@ import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
+import dev.ordeal.checker.serial.Anomaly;
+import dev.ordeal.checker.serial.Exposure;
+import dev.ordeal.checker.serial.SerialHistory;
 import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.results.record.LegacyText;
 import dev.ordeal.results.record.RunDirectory;
@@ -13,6 +16,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.StoredFindings;
+import dev.ordeal.workloads.session.UserChecks;
 import dev.ordeal.workloads.triage.BugId;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +27,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param expected null for a bare plan, in which any violation counts as the expected one
 /// @param faults the kinds of fault that were injected in its run; a retest that cannot inject them proves nothing
+/// @param exposure of a finding of the serial check; null for others, and in the files of 0.3.0
 public record Regression(
-        Scenario plan, @Nullable BugId expected, Roles roles, List<String> faults) {
+        Scenario plan,
+        @Nullable BugId expected,
+        Roles roles,
+        List<String> faults,
+        @Nullable Exposure exposure) {
     public Regression {
         faults = List.copyOf(faults);
         // Earlier releases took any line with the level FATAL for a failure.
@@ -40,7 +49,7 @@ public record Regression(
 
     /// A finding of which there is no record.
     public static Regression of(Scenario plan, @Nullable BugId expected) {
-        return new Regression(plan, expected, Roles.UNKNOWN, List.of());
+        return new Regression(plan, expected, Roles.UNKNOWN, List.of(), null);
     }
 
     /// Judges the record of a run of this plan. It expects nothing if the run is not violated.
@@ -65,7 +74,22 @@ public record Regression(
                 judged,
                 bug,
                 Roles.in(record.history(), plan.spec().services()),
-                faultsIn(record.history()));
+                faultsIn(record.history()),
+                UserChecks.serialCheckOf(run)
+                        .flatMap(check ->
+                                fieldOf(bug, judgement)
+                                        .flatMap(
+                                                new SerialHistory(check, record.history())
+                                                        ::exposureOf))
+                        .orElse(null));
+    }
+
+    /// The field of the anomaly that a bug of the serial check stands for.
+    private static Optional<String> fieldOf(@Nullable BugId bug, Judgement judgement) {
+        return Anomaly.allIn(judgement).stream()
+                .filter(anomaly -> bug != null && anomaly.symptom().equals(bug.symptom()))
+                .map(Anomaly::field)
+                .findFirst();
     }
 
     static List<String> faultsIn(History history) {
@@ -98,10 +122,10 @@ public record Regression(
     }
 
     public Regression expecting(BugId bug) {
-        return new Regression(plan, bug, roles, faults);
+        return new Regression(plan, bug, roles, faults, exposure);
     }
 
     public Regression with(Scenario other) {
-        return new Regression(other, expected, roles, faults);
+        return new Regression(other, expected, roles, faults, exposure);
     }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.regression;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.checker.serial.Exposure;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
@@ -26,12 +27,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// The file of a [Regression], for the user's repository. It is a plan with three more fields, roles in place of node names, and the path of
+/// The file of a [Regression], for the user's repository. It is a plan with a few more fields, roles in place of node names, and the path of
 /// the description relative to the file. It has nothing of the machine: no absolute paths, variables or digests of images.
 public final class RegressionFile {
     private static final String EXPECTS = "expects";
     private static final String ROLES = "roles";
     private static final String FAULTS = "injectedFaults";
+    private static final String EXPOSURE = "exposure";
 
     private RegressionFile() {}
 
@@ -49,6 +51,9 @@ public final class RegressionFile {
                         MaskedRegression.masked(Objects.requireNonNull(regression.expected()))));
         json.set(FAULTS, StoredJson.JSON.valueToTree(regression.faults()));
         json.set(ROLES, StoredJson.JSON.valueToTree(regression.roles().nodes()));
+        if (regression.exposure() != null) {
+            json.set(EXPOSURE, StoredJson.JSON.valueToTree(regression.exposure()));
+        }
         json.setAll(PlanJson.toTree(plan));
         NodeNames.rename(json, regression.roles().byNode());
 
@@ -117,6 +122,8 @@ public final class RegressionFile {
         BugId expected = take(json, EXPECTS, new TypeReference<BugId>() {});
         List<String> faults = take(json, FAULTS, new TypeReference<List<String>>() {});
         Roles roles = new Roles(take(json, ROLES, new TypeReference<Map<String, String>>() {}));
+        Exposure exposure =
+                json.has(EXPOSURE) ? take(json, EXPOSURE, new TypeReference<Exposure>() {}) : null;
         Optional<Services> services =
                 namedServices(system, json.path("spec").path("cluster").asText());
         if (services.isPresent()) {
@@ -125,7 +132,7 @@ public final class RegressionFile {
             roles = roles.among(services.get().nodes());
         }
         NodeNames.rename(json, roles.nodes());
-        return new Regression(plan(json), expected, roles, faults);
+        return new Regression(plan(json), expected, roles, faults, exposure);
     }
 
     private static Optional<Services> namedServices(String system, String cluster) {

@@ -3,6 +3,8 @@ package dev.ordeal.workloads.regression;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.TriageNotes;
+import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
@@ -21,6 +23,7 @@ import dev.ordeal.workloads.triage.Triage;
 import dev.ordeal.workloads.triage.Violation;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -56,7 +59,8 @@ public final class Retest {
         }
     }
 
-    /// @param recorded null unless it ran on real nodes, where every try has a record, because a violation may never repeat
+    /// @param recorded null unless it ran on real nodes, where every try has a record, because a violation may never repeat; or it is the
+    ///     replay of an application, and shows the bug
     private record Tried(Try run, @Nullable RunDirectory directory, @Nullable JudgedRun recorded) {}
 
     private final Path results;
@@ -133,7 +137,15 @@ public final class Retest {
                     .within(budget)
                     .atLeast(overrunsForVerdict ? triesForVerdict : 1)
                     .atMost(tries)
-                    .run(plans, this::tryPlan, listener);
+                    .run(
+                            plans,
+                            (each, executor) ->
+                                    each.isApplicationTry()
+                                                    && each.spec().cluster().isVirtual()
+                                                    && tally.tries() == 0
+                                            ? replay(each, regression, executor)
+                                            : tryPlan(each, executor),
+                            listener);
         }
         Tried other = firstOther.get();
         if (other != null && !tally.isStillThere()) {
@@ -142,6 +154,38 @@ public final class Retest {
             tally.addViolation(bug, confirm(other, bug).orElse(null));
         }
         return tally.result(plans.extent(), cancellation.isCancelled());
+    }
+
+    /// An application is slow to start, so its replay is recorded at once, in a new process. If that shows the bug, it is the only run.
+    private Tried replay(Scenario plan, Regression regression, Executor executor) {
+        Session session =
+                Session.begin(plan, results)
+                        .ofSearch()
+                        .tentative()
+                        .repeating(judgement -> true)
+                        .withProgress(state -> progress.accept("replaying it, " + state));
+        RunDirectory directory = session.directory();
+        BugId expected = regression.expected();
+        new TriageNotes(
+                        false,
+                        TriageNotes.NONE.whyNotBranched(),
+                        expected == null ? null : expected.id(),
+                        expected == null ? null : expected.check())
+                .write(directory);
+        Optional<Try> run = Optional.empty();
+        try {
+            JudgedRun judged = executor.record(session);
+            run = session.outcome(judged.judgement()).map(outcome -> new Try(plan, outcome));
+            if (run.isPresent() && regression.expectedIn(judged.judgement()).isPresent()) {
+                directory.publish();
+                ResultsSite.update(List.of(directory));
+                return new Tried(run.get(), directory, judged);
+            }
+        } catch (ClusterException | RunException e) {
+            // An ordinary try follows, which tells the causes of a failure apart.
+        }
+        directory.delete();
+        return new Tried(run.orElseGet(() -> Try.of(plan, executor)), null, null);
     }
 
     private Tried tryPlan(Scenario plan, Executor executor) {

@@ -1,9 +1,11 @@
 package dev.ordeal.workloads.regression;
 
+import dev.ordeal.checker.serial.Exposure;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.PlanSource;
 import dev.ordeal.workloads.search.Try;
+import java.util.Objects;
 import java.util.Optional;
 
 /// The plans of a retest: first the stored one, and once its run has shown what the program does today, variants of it.
@@ -28,7 +30,11 @@ interface RetestPlans extends PlanSource {
         if (stored.hasSerialEpisodes()
                 && regression.expected() != null
                 && regression.expected().check().equals(SerialCheck.NAME)) {
-            return new SerialTries(stored);
+            // The symptoms of 0.3.0 are a pair and a field.
+            String field = regression.expected().symptom().replaceFirst("^.*?: ", "");
+            return new SerialTries(
+                    stored,
+                    Objects.requireNonNullElse(regression.exposure(), Exposure.assumed(field)));
         }
         return stored.plan().isOneEpisode() && stored.spec().cluster().isVirtual()
                 ? new EpisodeTries(stored, regression::isTestedBy, seed, maxTries)

@@ -2,22 +2,31 @@ package dev.ordeal.workloads.regression;
 
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.serial.Exposure;
 import dev.ordeal.checker.serial.SerialCheck;
+import dev.ordeal.checker.serial.SerialHistory;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Try;
+import dev.ordeal.workloads.search.serial.SerialLesson;
 import dev.ordeal.workloads.search.serial.SerialVariants;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// The retest of a finding of the serial check: its plan, and then its pair at each call of today's program.
 final class SerialTries implements RetestPlans {
     private final List<Scenario> plans = new CopyOnWriteArrayList<>();
+    private final Exposure exposure;
     private int learned;
+    private String words = "";
+    private Optional<String> couldNotFail = Optional.empty();
     private Optional<String> shortfall = Optional.of("the pair was not tried at today's calls");
     private Optional<String> unconfirmed = Optional.empty();
 
-    SerialTries(Scenario stored) {
+    SerialTries(Scenario stored, Exposure exposure) {
+        this.exposure = exposure;
         plans.add(stored);
     }
 
@@ -36,6 +45,7 @@ final class SerialTries implements RetestPlans {
         if (learned++ == 0) {
             SerialVariants.of(run.plan(), run.outcome()).ifPresent(plans::add);
         }
+        couldNotFail = whyItCouldNotFail(run);
         run.outcome().judgement().findings().stream()
                 .filter(finding -> finding.check().equals(SerialCheck.NAME))
                 .forEach(finding -> {
@@ -46,10 +56,48 @@ final class SerialTries implements RetestPlans {
                     if (learned > 1) {
                         shortfall =
                                 finding.verdict() instanceof Verdict.Valid
-                                        ? Optional.empty()
+                                        ? countMoments(run)
                                         : sentence;
                     }
                 });
+    }
+
+    private Optional<String> whyItCouldNotFail(Try run) {
+        return run.plan()
+                .spec()
+                .finalChecks()
+                .serialCheck()
+                .flatMap(check ->
+                        new SerialHistory(check, run.outcome().history())
+                                .exposureOf(exposure.field()))
+                .flatMap(exposure::lostIn)
+                .map(why ->
+                        "its pair could not have shown the bug: "
+                                + why
+                                + ". Search again with ordeal explore");
+    }
+
+    /// A pair passes the check if any of its faults took effect. Returns why that is not enough here.
+    private Optional<String> countMoments(Try run) {
+        List<String> matched =
+                SerialLesson.of(run.plan(), run.outcome()).orElseThrow().pairs().stream()
+                        .flatMap(pair -> pair.matched().stream())
+                        .toList();
+        Map<SerialVariants.Moment, List<String>> keys = SerialVariants.keysByMoment(run.plan());
+        List<SerialVariants.Moment> missed =
+                keys.keySet().stream()
+                        .filter(moment ->
+                                Collections.disjoint(keys.getOrDefault(moment, List.of()), matched))
+                        .toList();
+        words =
+                missed.isEmpty()
+                        ? ", with the pair disturbed at each of today's calls"
+                        : ", with the pair disturbed at %s of today's %s calls"
+                                .formatted(keys.size() - missed.size(), keys.size());
+        return Collections.disjoint(missed, SerialVariants.keysByMoment(plans.getFirst()).keySet())
+                ? Optional.empty()
+                : Optional.of(
+                        "the program still makes the call of the finding, but the fault took no effect there");
     }
 
     @Override
@@ -59,8 +107,6 @@ final class SerialTries implements RetestPlans {
 
     @Override
     public Extent extent() {
-        return new Extent(
-                ", with the pair disturbed at each of today's calls",
-                unconfirmed.or(() -> shortfall));
+        return new Extent(words, unconfirmed.or(() -> couldNotFail).or(() -> shortfall));
     }
 }

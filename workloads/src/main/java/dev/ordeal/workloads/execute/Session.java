@@ -2,6 +2,7 @@ package dev.ordeal.workloads.execute;
 
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.HistoryWriter;
@@ -32,6 +33,7 @@ import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.session.SystemSecrets;
 import dev.ordeal.workloads.session.UserChecks;
+import dev.ordeal.workloads.sim.Coverage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -65,6 +67,10 @@ public final class Session {
     Consumer<String> notes = note -> {};
     Consumer<String> progress = line -> {};
     boolean isOfSearch;
+    boolean isTentative;
+
+    /// Null unless the run is [#tentative], and has reached its end.
+    Outcome.@Nullable Trace trace;
 
     /// Whether a judgement has the violation that an earlier run of the plan showed; null: there was no such run.
     @Nullable Predicate<Judgement> repeatsViolation;
@@ -172,6 +178,28 @@ public final class Session {
     public Session unlisted() {
         listsItself = false;
         return this;
+    }
+
+    /// Makes a run in virtual time serve as a try, too: it has an [#outcome], and the caller publishes or deletes its record.
+    public Session tentative() {
+        isTentative = true;
+        return unlisted();
+    }
+
+    /// Of a [#tentative] run; empty if it did not reach its end.
+    public Optional<Outcome> outcome(Judgement judgement) {
+        return Optional.ofNullable(trace)
+                .map(observed -> {
+                    RunRecord record = JudgedRun.record(directory);
+                    return new Outcome(
+                            record,
+                            judgement,
+                            scenario.strikes(),
+                            Coverage.of(record.history()),
+                            record.history().endNanos(),
+                            observed,
+                            null);
+                });
     }
 
     /// Lets a debugger into the JVM in which the nodes run in virtual time.

@@ -62,7 +62,8 @@ final class SimulatedJvm implements AutoCloseable {
     /// The kinds of runs.
     static final String TRY = "try";
 
-    private static final String RECORDED = "recorded";
+    static final String RECORDED = "recorded";
+    private static final String RECORDED_WITH_TRACE = "traced";
 
     private static final String LOADING = InsideRun.PROGRESS + "0 loading";
     private static final String LOG = "jvm.log";
@@ -209,14 +210,19 @@ final class SimulatedJvm implements AutoCloseable {
     /// @param steps a file for every step; null: none is written
     /// @throws ClusterException if the run failed
     Result run(Scenario scenario, RunDirectory directory, @Nullable Path steps) {
-        return carryOut(scenario, directory, steps);
+        return carryOut(scenario, RECORDED, directory, steps);
+    }
+
+    /// As [#run], but it also leaves the events and timers in [#lastTry].
+    Result runWithTrace(Scenario scenario, RunDirectory directory) {
+        return carryOut(scenario, RECORDED_WITH_TRACE, directory, null);
     }
 
     /// Carries out a run that needs no record. Its files are in [#lastTry] until the next run.
     ///
     /// @throws ClusterException if the run failed
     Result attempt(Scenario scenario) {
-        return carryOut(scenario, null, null);
+        return carryOut(scenario, TRY, null, null);
     }
 
     RunDirectory lastTry() {
@@ -239,7 +245,10 @@ final class SimulatedJvm implements AutoCloseable {
     }
 
     private Result carryOut(
-            Scenario scenario, @Nullable RunDirectory directory, @Nullable Path steps) {
+            Scenario scenario,
+            String kind,
+            @Nullable RunDirectory directory,
+            @Nullable Path steps) {
         Path run = folder.path().resolve(InsideRun.FOLDER);
         runs++;
         progress = LOADING;
@@ -254,7 +263,6 @@ final class SimulatedJvm implements AutoCloseable {
             Files.createDirectories(run);
             Files.writeString(run.resolve(InsideRun.PLAN), PlanJson.write(scenario.fromAnywhere()));
             DescriptionFiles.writeSnapshot(run.resolve(InsideRun.DESCRIPTION));
-            String kind = directory == null ? TRY : RECORDED;
             String file = steps == null ? "" : steps.toAbsolutePath().toString();
             long at = debugging == null ? -1 : debugging.atNanos();
             requests.write(

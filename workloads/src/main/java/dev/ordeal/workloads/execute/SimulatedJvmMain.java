@@ -68,11 +68,14 @@ final class SimulatedJvmMain {
                     new Simulation(
                             new World(Long.parseLong(request[0]), LocalDate.parse(request[1])));
             boolean isTry = request[2].equals(SimulatedJvm.TRY);
+            boolean isTraced = !request[2].equals(SimulatedJvm.RECORDED);
             if (!request[4].isEmpty()) {
                 simulation.world.recordSteps(Path.of(request[4]));
             }
             if (isTry) {
                 simulation.world.net.traffic.neverRecord();
+            }
+            if (isTraced) {
                 simulation.world.events.record();
             }
             long debuggedAt = Long.parseLong(request[3]);
@@ -101,7 +104,7 @@ final class SimulatedJvmMain {
                 log.println(e.getMessage());
                 Runtime.getRuntime().halt(1);
             }
-            if (isTry) {
+            if (isTraced) {
                 EventFile.write(
                         simulation.world.events.recorded(),
                         InsideRun.FOLDER.resolve(EventFile.NAME));

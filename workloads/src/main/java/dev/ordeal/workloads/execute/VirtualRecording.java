@@ -17,8 +17,10 @@ import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.RunInputs;
 import dev.ordeal.workloads.session.UserChecks;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +56,9 @@ final class VirtualRecording {
         }
         RunSeries series = new RunSeries(session.plan());
         session.replan(series.current());
-        directory.publish();
+        if (!session.isTentative) {
+            directory.publish();
+        }
         SimulatedJvm.Debugging debugging = session.debugging;
         try {
             return toEndOf(
@@ -118,7 +122,11 @@ final class VirtualRecording {
         SimulatedJvm.Result result;
         try (limit;
                 stop) {
-            result = jvm.run(plan, directory, null);
+            session.trace = null;
+            result =
+                    session.isTentative
+                            ? jvm.runWithTrace(plan, directory)
+                            : jvm.run(plan, directory, null);
         } catch (ClusterException e) {
             if (jvm.awaitExitIfKilled()) {
                 Optional<String> why = Optional.ofNullable(limit).flatMap(CpuLimit::whyExceeded);
@@ -135,6 +143,18 @@ final class VirtualRecording {
                 throw e;
             }
             return runIn(SimulatedJvm.start(options()));
+        }
+        if (session.isTentative) {
+            Path files = jvm.lastTry().path();
+            session.trace =
+                    new Outcome.Trace(
+                            EventFile.read(files.resolve(EventFile.NAME)),
+                            TimerFile.read(files),
+                            SyscallFile.read(files),
+                            Map.of(),
+                            List.of(),
+                            List.of(),
+                            Map.of());
         }
         jvm.release();
         RunInputs.write(directory, plan);

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -148,6 +149,11 @@ public record UserChecks(
 
     private static Stream<UserChecks> read(RunDirectory directory) {
         return StoredJson.find(directory.path().resolve(FILE), UserChecks.class).stream();
+    }
+
+    /// The serial check as it was configured for a run.
+    public static Optional<SerialCheck> serialCheckOf(RunDirectory directory) {
+        return read(directory).findFirst().map(UserChecks::serial);
     }
 
     static boolean hasDeclared(RunDirectory directory) {

@@ -2,7 +2,10 @@ package dev.ordeal.workloads.search.serial;
 
 import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.SerialKeys;
+import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.fault.OutsideFault;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Episode.Request;
@@ -12,24 +15,45 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Repeats the pair of a serial finding at the calls that the program makes today, since a fix usually changes them.
 public final class SerialVariants {
+    /// Which request meets a fault, and at which event.
+    ///
+    /// @param trigger null for the fault of an outside service
+    public record Moment(Operation request, @Nullable Trigger trigger) {}
+
     private SerialVariants() {}
+
+    /// The keys of the races and retries of a plan.
+    public static Map<Moment, List<String>> keysByMoment(Scenario plan) {
+        return tests(plan)
+                .collect(
+                        Collectors.groupingBy(
+                                test ->
+                                        new Moment(
+                                                common(Objects.requireNonNull(test.first()))
+                                                        .operation(),
+                                                test.strike().map(Strike::trigger).orElse(null)),
+                                Collectors.mapping(Episode::key, Collectors.toList())));
+    }
+
+    private static Stream<Episode> tests(Scenario plan) {
+        return plan.plan().episodes().stream()
+                .filter(episode ->
+                        List.of(Purpose.RACE.label(), Purpose.RETRY.label())
+                                .contains(episode.purpose()));
+    }
 
     /// The plan that would confirm an anomaly at any of these calls.
     ///
     /// @param outcome of the stored plan with today's program; its references show the calls
     /// @return empty if they show no call at which to strike
     public static Optional<Scenario> of(Scenario stored, Outcome outcome) {
-        Episode test =
-                stored.plan().episodes().stream()
-                        .filter(episode ->
-                                List.of(Purpose.RACE.label(), Purpose.RETRY.label())
-                                        .contains(episode.purpose()))
-                        .findFirst()
-                        .orElse(null);
+        Episode test = tests(stored).findFirst().orElse(null);
         if (test == null) {
             return Optional.empty();
         }
@@ -48,9 +72,13 @@ public final class SerialVariants {
                     faults.crashes(
                             pairing,
                             Stream.concat(ofA.crashes().stream(), ofA.holds().stream())
+                                    .map(point ->
+                                            new StrikePoints.Point(
+                                                    point.service(), point.event(), point.nth(), 0))
                                     .distinct()
                                     .toList()));
-            stored.strikes().stream()
+            tests(stored)
+                    .flatMap(episode -> episode.strike().stream())
                     .filter(strike -> strike.fault() instanceof OutsideFault)
                     .map(strike -> new Interference(pairing, false, strike.numbered(1), 0))
                     .distinct()
