@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Decodes connections of real clients and servers, which `src/test/python/capture.py` recorded. `-Drewrite` writes the expected texts.
+/// The files for share groups, Snappy and AMQPLAIN had no server: they were encoded with kafka-clients, snappyjs and amqplib.
 @Tag("landing")
 final class CapturedTrafficTest {
     private static final Path FOLDER = Path.of("src/test/resources/dev/ordeal/virtual/protocol");
