@@ -48,7 +48,8 @@ final class SerialFindingIT {
 
         assertThat(lists("none").ordeal(0, RETEST))
                 .contains(
-                        "not found again in 2 tries", "with the pair disturbed at each of today's calls");
+                        "not found again in 2 tries",
+                        "with the pair disturbed at each of today's calls");
         assertThat(directory.resolve("results/latest").toRealPath()).isEqualTo(finding);
         assertThat(lists("race").ordeal(1, RETEST)).contains("still there, in the replay");
     }
