@@ -12,6 +12,8 @@ import dev.ordeal.checker.bench.SimulatedRegister;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.results.page.Browser;
+import dev.ordeal.results.page.BrowserTab;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +27,22 @@ final class LongHistoryPageIT {
     private final Browser browser = Browser.installed();
 
     @TempDir Path folder;
+
+    @Test
+    void anOperationThatIsNotDrawnCanBeLookedUp() throws Exception {
+        History history = new SimulatedRegister(100_000, 20, 1, 0, 10, false, 1).history();
+        Path page =
+                Files.writeString(
+                        folder.resolve("page.html"),
+                        Page.judged(history, "linearizable cas-register").html());
+        assertThat(Files.size(page)).isLessThan(5_000_000);
+        try (BrowserTab tab = browser.tab(folder.resolve("profile"))) {
+            tab.open(URI.create(page.toUri() + "#operation-77777"), 1400);
+            tab.await("page.choice.operation && !page.operations.includes(page.choice.operation)");
+            assertThat(tab.texts(".trace .row .text"))
+                    .contains("#77777 begins: " + Descriptions.what(history.operation(77_777)));
+        }
+    }
 
     @Test
     void aLongHistoryOpensAtItsViolationAndTellsTheStates() throws Exception {

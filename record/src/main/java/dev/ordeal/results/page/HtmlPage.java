@@ -3,9 +3,11 @@ package dev.ordeal.results.page;
 import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.results.record.Secrets;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
 
 /// Makes a page that is one file: its style, scripts and data are inside.
 ///
@@ -35,11 +38,13 @@ public final class HtmlPage {
     ///
     /// @param parts by their place, as HTML. `STYLE`, `HASHES`, `DATA`, `LICENCE` and `SCRIPTS` are added to them
     /// @param json the data, which scripts find in the element `#data`
-    /// @param scripts run after the charting library and the building blocks
+    /// @param scripts run after the building blocks, and after the charting library if the template has a place for its licence
     public static String of(
             String template, Map<String, String> parts, String json, List<String> scripts) {
         List<String> all = new ArrayList<>();
-        all.add(own(CHARTS + "dist/uPlot.iife.min.js").strip());
+        if (template.contains("@LICENCE@")) {
+            all.add(own(CHARTS + "dist/uPlot.iife.min.js").strip());
+        }
         all.add(own("blocks.js"));
         all.add(own("finding.js"));
         all.addAll(scripts);
@@ -64,6 +69,26 @@ public final class HtmlPage {
                 .matcher(Secrets.KNOWN.maskedJson(json).replace("<", "\\u003c"))
                 .replaceAll(it ->
                         String.format(Locale.ROOT, "\\\\\\\\u%04x", (int) it.group().charAt(0)));
+    }
+
+    /// The data with its secrets masked, compressed with gzip, in Base64.
+    public static String packed(String json) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
+            gzip.write(embedded(json).getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    }
+
+    public static String link(String url, String text) {
+        return "<a href=\"%s\">%s</a>".formatted(escape(url), escape(text));
+    }
+
+    /// A name as one segment of a URL.
+    public static String urlEncode(String name) {
+        return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     /// The size that this data has in a page.

@@ -6,9 +6,12 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.results.page.Breadcrumbs;
 import dev.ordeal.results.page.HtmlPage;
+import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +34,19 @@ public final class HtmlReport {
         return of(new ReportedRun(facts, history, nodes, judgement));
     }
 
+    /// A page that stands alone, without links to other files.
     public static String of(ReportedRun run) {
+        return page(run, "", "");
+    }
+
+    /// The page for the directory of the run, with links to the files that are there.
+    static String in(RunDirectory directory, ReportedRun run) {
+        String crumbs =
+                directory.results().isPresent() ? Breadcrumbs.of(directory.report()).html() : "";
+        return page(run, crumbs, FileLinks.html(run, directory));
+    }
+
+    private static String page(ReportedRun run, String crumbs, String files) {
         List<ReportSection> sections = new ArrayList<>();
         Map<String, Object> data = new LinkedHashMap<>();
         for (ReportSection section : ReportSections.all()) {
@@ -57,17 +72,20 @@ public final class HtmlReport {
         sections.forEach(section -> scripts.add(drawing(section)));
         scripts.add("page.drawSections();");
         Map<String, String> parts =
-                Map.of(
-                        "TITLE", escape(verdict.label() + ": " + name + " · Ordeal"),
-                        "HEADING", escape(heading),
-                        "STATE", verdict.label(),
-                        "SIGN", Findings.sign(verdict),
-                        "WORD", verdict.label(),
-                        "SYSTEM", escape(system),
-                        "SENTENCE", escape(FindingCard.sentence(run)),
-                        "TEXT", escape(run.text()),
-                        "SECTIONS", elements(sections));
-        return HtmlPage.of(resource("report.html"), parts, PageData.json(run, data), scripts);
+                new HashMap<>(
+                        Map.of(
+                                "TITLE", escape(verdict.label() + ": " + name + " · Ordeal"),
+                                "HEADING", escape(heading),
+                                "STATE", verdict.label(),
+                                "SIGN", Findings.sign(verdict),
+                                "WORD", verdict.label(),
+                                "SYSTEM", escape(system),
+                                "SENTENCE", escape(FindingCard.sentence(run)),
+                                "TEXT", escape(run.text()),
+                                "SECTIONS", elements(sections)));
+        PageData.Content content = PageData.of(run, data);
+        parts.putAll(Map.of("CRUMBS", crumbs, "FILES", files, "OPERATIONS", content.packed()));
+        return HtmlPage.of(resource("report.html"), parts, content.json(), scripts);
     }
 
     /// The episodes of an application, and its waits for late work, take longer than its plan says.

@@ -33,6 +33,9 @@ final class PageData {
     /// Leaves room for the scripts and the text in a page of 5 MB.
     private static final int MAX_BYTES = 4_500_000;
 
+    /// More operations do not fit even if they are compressed.
+    private static final int MAX_PACKED = 200_000;
+
     private static final int MAX_UNKNOWN = 4_000;
     private static final int MAX_AROUND_EVIDENCE = 12_000;
     private static final int MAX_EVIDENCE = 20;
@@ -65,17 +68,48 @@ final class PageData {
         strings.put("", 0);
     }
 
-    static String json(ReportedRun run, Map<String, Object> sections) {
+    /// @param packed all operations, [compressed][HtmlPage#packed]; empty if `json` has them all, or if they do not fit
+    record Content(String json, String packed) {}
+
+    static Content of(ReportedRun run, Map<String, Object> sections) {
         try {
             for (int divisor = 1; ; divisor *= 4) {
-                String json = JSON.writeValueAsString(new PageData(run, divisor).all(sections));
-                if (HtmlPage.bytesOf(json) <= MAX_BYTES || divisor > MAX_UNKNOWN) {
-                    return json;
+                PageData data = new PageData(run, divisor);
+                String json = JSON.writeValueAsString(data.all(sections));
+                int room = MAX_BYTES - HtmlPage.bytesOf(json);
+                if (room >= 0 || divisor > MAX_UNKNOWN) {
+                    String packed = data.packedOperations();
+                    return new Content(json, packed.length() <= room ? packed : "");
                 }
             }
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("what a section shows cannot be written as JSON", e);
         }
+    }
+
+    private String packedOperations() throws JsonProcessingException {
+        if (history.size() <= MAX_OPERATIONS / divisor || history.size() > MAX_PACKED) {
+            return "";
+        }
+        BitSet all = new BitSet();
+        all.set(0, history.size());
+        Map<String, Object> json = new LinkedHashMap<>();
+        operations(json, all);
+        json.put("strings", strings.keySet());
+        return HtmlPage.packed(JSON.writeValueAsString(json));
+    }
+
+    /// Where the charts begin: at the load, unless an operation, a fault or a failure came before it.
+    private long beginNanos() {
+        long begin =
+                history.size() == 0
+                        ? 0
+                        : Math.min(run.timeline.load().fromNanos(), history.invokedNanos(0));
+        boolean startMatters =
+                run.timeline.strikes().stream().anyMatch(strike -> strike.fromNanos() < begin)
+                        || run.timeline.failures().stream()
+                                .anyMatch(failure -> failure.atNanos() < begin);
+        return startMatters ? 0 : Math.max(0, begin);
     }
 
     private record Section(String name, Object data) {}
@@ -84,6 +118,7 @@ final class PageData {
         BitSet chosen = chosen(run.judgement());
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("timed", history.timed());
+        json.put("beginNanos", beginNanos());
         json.put("endNanos", history.endNanos());
         json.put("notes", notes());
         json.put("totals", totals(run.figures.all()));

@@ -3,7 +3,6 @@ package dev.ordeal.results.report;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
-import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
@@ -155,10 +154,7 @@ public final class ReportedRun {
         this.moments = moments(judgement);
         // The logs of simulated nodes are their messages.
         this.logLines =
-                logs == null
-                                || facts == null
-                                || facts.cluster().equals("sim")
-                                || judgement.verdict() instanceof Verdict.Valid
+                logs == null || facts == null || facts.cluster().equals("sim")
                         ? RecordedLogs.Excerpt.NONE
                         : logs.nearest(moments, LOG_LINES_PER_NODE);
         this.disks =
@@ -209,6 +205,7 @@ public final class ReportedRun {
         damage.operations().forEach(operation -> times.add(operation.invokedNanos()));
         if (times.isEmpty()) {
             times.addAll(List.of(timeline.load().fromNanos(), history.endNanos()));
+            timeline.strikes().forEach(strike -> times.add(strike.fromNanos()));
         }
         timeline.strikes().stream()
                 .filter(strike -> strike.kind().equals("power"))

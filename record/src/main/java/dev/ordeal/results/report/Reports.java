@@ -4,6 +4,7 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.results.page.RawFiles;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
@@ -49,8 +50,6 @@ public final class Reports {
             VerdictJson.write(file, run.judgement());
             file = directory.junit();
             Files.writeString(file, JUnitReport.of(run));
-            file = directory.report();
-            Files.writeString(file, HtmlReport.of(run));
             file = directory.story();
             if (run.story().isEmpty()) {
                 Files.deleteIfExists(file);
@@ -66,6 +65,9 @@ public final class Reports {
                 Files.writeString(file, BugReport.of(run, card, facts, directory));
                 card.write(directory);
             }
+            RawFiles.mark(directory.nodes());
+            file = directory.report();
+            Files.writeString(file, HtmlReport.in(directory, run));
             // Last, because a run with a summary has a report.
             file = directory.summary();
             RunSummary.of(facts, run, directory.expected()).write(directory);

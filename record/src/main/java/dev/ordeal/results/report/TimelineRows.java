@@ -115,7 +115,7 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
         rows.addAll(ranked.subList(0, kept));
         if (kept < ranked.size()) {
             leftOut.add(
-                    "This page leaves out %s of %s, those furthest from the evidence: see %s."
+                    "This page leaves out %s of %s, those furthest from the evidence or the faults: see %s."
                             .formatted(
                                     count(ranked.size() - kept),
                                     plural(ranked.size(), noun),
@@ -129,7 +129,8 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
                     "The record itself lacks the messages from the middle of this long run, so shrink it.");
         }
         if (!run.logLines().isComplete()) {
-            leftOut.add("Long logs were read only near the evidence: see nodes/*/node.log.");
+            leftOut.add(
+                    "Long logs were read only near the evidence or the faults: see nodes/*/node.log.");
         }
         if (run.disks().leftOut() > 0) {
             leftOut.add(
@@ -137,8 +138,7 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
                             .formatted(plural(run.disks().leftOut(), "early disk call")));
         }
         if (run.facts().isPresent() && run.violation().isEmpty()) {
-            leftOut.add(
-                    "Messages and disk calls are shown only for a violation, and logs only for a run that is not valid.");
+            leftOut.add("Messages and disk calls are shown only for a violation.");
         }
     }
 

@@ -4,10 +4,9 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signatures;
-import dev.ordeal.results.page.HtmlPage;
+import dev.ordeal.results.page.RawFiles;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
@@ -46,9 +45,6 @@ public record ResultsSite(Path results) {
 
     /// The first characters of our page, so that a page of somebody else is never replaced.
     private static final String OURS = "<!doctype html>\n<!-- Ordeal: all runs";
-
-    private static final int NIGHTS = 60;
-    private static final int SEARCHES = 200;
 
     public static boolean exists(Path results) {
         return Files.exists(new ResultsSite(results).list());
@@ -94,8 +90,9 @@ public record ResultsSite(Path results) {
                 if (isOurList()) {
                     Folders.replaceFile(list(), lines(runs));
                 }
+                String index = new IndexPage(results).refresh(runs);
                 if (!Files.exists(page()) || isOurs()) {
-                    Folders.replaceFile(page(), html(runs));
+                    Folders.replaceFile(page(), OURS + index);
                 }
                 return runs;
             } catch (NoSuchFileException e) {
@@ -134,13 +131,15 @@ public record ResultsSite(Path results) {
         Map<String, Run> known = known();
         List<Run> runs = new ArrayList<>();
         for (String name : names()) {
-            Run run = known.get(name);
+            Run run = known.remove(name);
             if (run != null && !run.isUnfinished() && !changed.contains(name)) {
                 runs.add(run);
             } else if (directory(name).isRun()) {
+                RawFiles.mark(directory(name).nodes());
                 runs.add(new Run(name, RunSummary.read(directory(name))));
             }
         }
+        new IndexPage(results).unlinkFromSearches(known.values());
         return runs;
     }
 
@@ -191,43 +190,5 @@ public record ResultsSite(Path results) {
         try (InputStream in = Files.newInputStream(page())) {
             return new String(in.readNBytes(OURS.length()), StandardCharsets.UTF_8).equals(OURS);
         }
-    }
-
-    private record ListedSearch(SearchPage.Head head, List<SearchPage.Bug> bugs) {}
-
-    /// The latest first.
-    private List<ListedSearch> searches() throws IOException {
-        Path searches = results.resolve("searches");
-        List<Path> directories = Files.isDirectory(searches) ? Folders.list(searches) : List.of();
-        return directories.stream()
-                .map(directory ->
-                        Map.entry(directory, SearchPage.file(directory).toFile().lastModified()))
-                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-                .limit(SEARCHES)
-                .flatMap(entry -> SearchPage.read(entry.getKey()).stream())
-                .map(search -> new ListedSearch(search.head(), search.bugs()))
-                .toList();
-    }
-
-    private String html(List<Run> runs) throws IOException {
-        Map<String, Object> data = new LinkedHashMap<>();
-        data.put("writtenAt", OffsetDateTime.now(ZoneId.systemDefault()).toString());
-        data.put("runs", runs);
-        data.put("searches", searches());
-        data.put("nights", List.of());
-        data.put("signatures", List.of());
-        data.put("notes", List.of());
-        try {
-            List<Night> all = Night.all(results);
-            data.put("nights", all.subList(Math.max(0, all.size() - NIGHTS), all.size()));
-            data.put("signatures", Signatures.read(results).all());
-        } catch (RecordException damaged) {
-            data.put("notes", List.of(String.valueOf(damaged.getMessage())));
-        }
-        return HtmlPage.of(
-                OURS + HtmlPage.resource(ResultsSite.class, "index.html"),
-                Map.of(),
-                StoredJson.JSON.writeValueAsString(data),
-                List.of(HtmlPage.resource(ResultsSite.class, "site.js")));
     }
 }

@@ -13,6 +13,11 @@ public record Run(String name, RunSummary summary) {
         Objects.requireNonNull(summary);
     }
 
+    /// The path of its report in the results directory. A run without a verdict has no such file.
+    String report() {
+        return "runs/" + name + "/report.html";
+    }
+
     /// Whether the summary may still change by itself.
     boolean isUnfinished() {
         return summary.verdict().equals(RunSummary.UNFINISHED);

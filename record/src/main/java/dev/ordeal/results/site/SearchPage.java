@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.results.page.Breadcrumbs;
 import dev.ordeal.results.page.HtmlPage;
+import dev.ordeal.results.page.RawFiles;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
@@ -13,6 +15,7 @@ import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.results.report.StatusCounts;
 import java.io.IOException;
 import java.io.Serializable;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -156,6 +159,8 @@ public record SearchPage(
                     Map.of(
                             "NAME",
                             HtmlPage.escape(head.name),
+                            "CRUMBS",
+                            Breadcrumbs.of(file(directory)).html(),
                             "VERDICT",
                             HtmlPage.escape(head.verdict),
                             "SENTENCE",
@@ -167,6 +172,13 @@ public record SearchPage(
                             parts,
                             StoredJson.JSON.writeValueAsString(withCards(directory)),
                             List.of(HtmlPage.resource(SearchPage.class, "search.js"))));
+            RawFiles.mark(directory);
+            for (Bug bug : bugs) {
+                if (bug.report.matches("runs/[^/]+/report\\.html")) {
+                    Breadcrumbs.linkToSearch(
+                            directory.resolve("../../" + bug.report).normalize(), head.name);
+                }
+            }
         } catch (IOException e) {
             throw RunDirectory.unwritable(directory, e);
         }
@@ -177,7 +189,9 @@ public record SearchPage(
         JsonNode json = StoredJson.JSON.valueToTree(this);
         for (JsonNode bug : json.path("bugs")) {
             String report = bug.path("report").asText();
-            if (!report.isEmpty()) {
+            if (!Files.exists(directory.resolve("../../" + report))) {
+                ((ObjectNode) bug).put("report", "");
+            } else if (!report.isEmpty()) {
                 RunDirectory run =
                         new RunDirectory(directory.resolve("../../" + report + "/..").normalize());
                 try {

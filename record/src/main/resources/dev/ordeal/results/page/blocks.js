@@ -63,6 +63,23 @@ const blocks = (() => {
       el("tbody", {}, rows.map((row) => el("tr", {}, row.map((cell, i) => el("td", { class: classes[i] }, cell)))))));
   }
 
+  // ---------------------------------------------------------------- commands and files
+  function command(text) {
+    const line = el("pre", {}, text), copy = el("button", { type: "button" }, "Copy");
+    copy.addEventListener("click", () => {
+      // Where a page may not write to the clipboard, the selection remains.
+      getSelection().selectAllChildren(line);
+      navigator.clipboard?.writeText(text).then(() => { copy.textContent = "Copied"; }, () => {});
+    });
+    return el("div", { class: "command" }, line, copy);
+  }
+  /** Shows `fallback`, until it turns out that the raw files in `directory` are there; see RawFiles.java. */
+  function ifRawFiles(directory, links, fallback = "") {
+    const place = document.createTextNode(fallback);
+    Object.assign(new Image(), { onload: () => place.replaceWith(links), src: directory + "present.svg" });
+    return place;
+  }
+
   // ---------------------------------------------------------------- line charts
   /** The powers of ten between two values, and values between them if there is room. */
   function decades(least, most) {
@@ -139,5 +156,5 @@ const blocks = (() => {
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", redraw);
   }
 
-  return { root, el, svg, byId, color, count, plural, clip, span, showTip, hideTip, withTip, badge, pairs, table, chart, legend, legendOf, sample, theme };
+  return { root, el, svg, byId, color, count, plural, clip, span, showTip, hideTip, withTip, badge, pairs, table, command, ifRawFiles, chart, legend, legendOf, sample, theme };
 })();

@@ -20,6 +20,8 @@ const page = (() => {
 
   // ---------------------------------------------------------------- time
   const end = Math.max(1, run.endNanos);
+  /** Charts leave out the start of the nodes, unless the reader zooms out. */
+  const begin = Math.min(run.beginNanos, end - 1);
   const unit = !run.timed ? ["", 1] : end >= 1e9 ? ["s", 1e9] : end >= 1e6 ? ["ms", 1e6] : end >= 1e3 ? ["µs", 1e3] : ["ns", 1];
   function at(nanos, digits = unit[1] === 1 ? 0 : 3) {
     return run.timed ? (nanos / unit[1]).toFixed(digits) + " " + unit[0] : "event " + nanos.toFixed(0);
@@ -39,21 +41,30 @@ const page = (() => {
   const OK = 0, FAILED = 1, UNKNOWN = 2;
   const OUTCOMES = ["ok", "failed", "unknown"];
   const OUTCOME_WORDS = ["ok", "failed: certainly had no effect", "unknown: may have happened, or may yet"];
-  const operations = (() => {
-    const c = run.operations;
+  function decode({ operations: c, strings }) {
     const list = [];
     let invoked = 0;
     for (let i = 0; i < c.index.length; i++) {
       invoked += c.invoked[i];
       list.push({
-        index: c.index[i], lane: c.lane[i], process: run.strings[c.process[i]], what: run.strings[c.what[i]], key: c.key[i],
-        node: run.strings[c.node[i]], outcome: c.outcome[i], invoked, error: run.strings[c.error[i]], place: c.place[i], state: run.strings[c.state[i]],
+        index: c.index[i], lane: c.lane[i], process: strings[c.process[i]], what: strings[c.what[i]], key: c.key[i],
+        node: strings[c.node[i]], outcome: c.outcome[i], invoked, error: strings[c.error[i]], place: c.place[i], state: strings[c.state[i]],
         // Below zero: its end is unknown, so it is drawn until the next operation of its client.
         ended: c.took[i] < 0 ? null : invoked + c.took[i], until: invoked + (c.took[i] < 0 ? -1 - c.took[i] : c.took[i]),
       });
     }
     return list;
-  })();
+  }
+  const operations = decode(run);
+  let unpacked = null;
+  /** The page draws only some operations of a long history. It may have all of them compressed, for looking them up. */
+  async function allOperations() {
+    const packed = byId("all-operations").content.textContent;
+    if (!packed) return operations;
+    unpacked ??= new Response(new Blob([Uint8Array.from(atob(packed), (letter) => letter.charCodeAt(0))]).stream().pipeThrough(new DecompressionStream("gzip")))
+      .json().then((columns) => decode(columns).map((o) => byIndex.get(o.index) || o));
+    return unpacked;
+  }
   const byIndex = new Map(operations.map((o) => [o.index, o]));
   const lanes = run.lanes.map(() => []);
   for (const operation of operations) lanes[operation.lane].push(operation);
@@ -131,6 +142,8 @@ const page = (() => {
     function share(n) { return t.operations && n ? (100 * n / t.operations).toFixed(n === t.operations ? 0 : 1) + " %" : null; }
     byId("tiles").append(...tiles.map(([name, value, more]) => el("div", {}, el("dt", {}, name), el("dd", {}, value, more && el("small", {}, " " + more)))));
     blocks.theme(() => drawAll());
+    byId("raw")?.after(blocks.ifRawFiles("nodes/", byId("raw").content));
+    if (!byId("evidence")) document.querySelector(".skip").remove();
     // The first screen belongs to the cause and the evidence.
     if (byId("cause")) byId("evidence").after(byId("tiles"));
     const notes = run.notes.map((note) => el("p", { class: byId("cause") ? "hint" : "notice" }, note));
@@ -139,12 +152,12 @@ const page = (() => {
 
   // ---------------------------------------------------------------- one view of time, shared by all panels
   const pictures = [];
-  const view = { from: 0, to: end };
+  const view = { from: begin, to: end };
   const redraws = [];
   const choice = { operation: null };
   /** Shows the time of an operation; without one, the whole run. */
   function choose(operation) {
-    if (!operation) return setView(0, end);
+    if (!operation) return setView(begin, end);
     const pad = (operation.until - operation.invoked) * 0.05;
     setView(operation.invoked - pad, operation.until + pad);
     choice.operation = operation;
@@ -202,7 +215,7 @@ const page = (() => {
       if (dragged) setView(a, b);
       else stage.dispatchEvent(new MouseEvent("pick", event));
     });
-    stage.addEventListener("dblclick", () => setView(0, end));
+    stage.addEventListener("dblclick", () => setView(begin, end));
     return stage;
   }
 
@@ -249,7 +262,7 @@ const page = (() => {
     };
     const zoom = (factor) => { const mid = (view.from + view.to) / 2, half = (view.to - view.from) / 2 * factor; setView(mid - half, mid + half); };
     const shift = (part) => { const by = (view.to - view.from) * part; const d = Math.max(-view.from, Math.min(end - view.to, by)); setView(view.from + d, view.to + d); };
-    button("Whole run", () => setView(0, end));
+    button("Whole run", () => setView(begin, end));
     const seen = evidence.filter((e) => e.from !== null && e.finding.state === "violated");
     for (const one of seen.slice(0, 4)) {
       button(seen.length > 1 ? "Evidence " + one.number : "The evidence", () => { const pad = Math.max((one.to - one.from) * 0.3, end * 0.001); setView(one.from - pad, one.to + pad); });
@@ -260,15 +273,16 @@ const page = (() => {
     button("→", () => shift(0.4), "Later");
     const box = document.querySelector("#timeline .minimap"), range = document.querySelector("#timeline .range");
     redraws.push(() => {
-      const width = box.clientWidth || 300, height = 30;
-      const picture = svg("svg", { viewBox: "0 0 " + width + " " + height, preserveAspectRatio: "none", role: "img", "aria-label": "The whole run; the framed part is shown below" });
+      // The picture is as wide as the whole run, and its box hides the time before `first`.
+      const first = Math.min(begin, view.from), visible = box.clientWidth || 300, width = visible * end / (end - first), height = 30;
+      const picture = svg("svg", { viewBox: [width - visible, 0, visible, height].join(" "), preserveAspectRatio: "none", role: "img", "aria-label": "The whole run; the framed part is shown below" });
       const b = run.steps, all = b.ok.map((n, i) => n + b.failed[i] + b.unknown[i]), most = Math.max(1, ...all), step = b.widthNanos / end * width;
       picture.append(svg("path", { d: "M0," + height + all.map((n, i) => "L" + (i * step).toFixed(1) + "," + (height - n / most * 20).toFixed(1) + "H" + ((i + 1) * step).toFixed(1)).join("") + "V" + height + "Z", fill: color("ok"), "fill-opacity": 0.3 }));
       for (const s of run.strikes) if (s.from !== null) picture.append(svg("rect", { x: s.from / end * width, width: Math.max(2, (s.to - s.from) / end * width), y: 2, height: 5, fill: color(kindOf(s.fault)) }));
       for (const one of seen) picture.append(svg("rect", { x: one.to / end * width - 1, width: 2.5, y: 0, height, fill: color("violated") }));
       picture.append(svg("rect", { x: view.from / end * width + 1, width: Math.max(3, (view.to - view.from) / end * width - 2), y: 1, height: height - 2, fill: "none", stroke: color("ink"), "stroke-width": 1.5, rx: 3 }));
       picture.addEventListener("click", (event) => {
-        const half = (view.to - view.from) / 2, t = (event.clientX - picture.getBoundingClientRect().left) / width * end;
+        const half = (view.to - view.from) / 2, t = first + (event.clientX - picture.getBoundingClientRect().left) / width * end;
         const mid = Math.max(half, Math.min(end - half, t));
         setView(mid - half, mid + half);
       });
@@ -344,10 +358,10 @@ const page = (() => {
   }
 
   const page = {
-    run, el, svg, color, widthOf, fit, count, plural, clip, end, unit, at, span, ticks, OK, FAILED, UNKNOWN, OUTCOMES, operations, lanes, evidence,
+    run, el, svg, color, widthOf, fit, count, plural, clip, begin, end, unit, at, span, ticks, OK, FAILED, UNKNOWN, OUTCOMES, operations, lanes, evidence,
     core, showTip, hideTip, withTip, describe, fresh, hatch, sample, sampleBar, outcomeBar, kindOf, badge, pairs, table, pictures,
     view, choice, choose, redraws, setView, drawView, scale, strikeWords, strikeTip, violations, axis, timePanel, chart, section,
-    drawSections,
+    drawSections, allOperations,
   };
   return page;
 })();

@@ -23,7 +23,7 @@
       el("p", { class: "sentence" }, bug.report ? link("../../" + bug.report, sentence) : sentence),
       card ? [card.table && finding.rows(card.table), finding.cause(card.cause), card.requests && finding.requests(card.requests)]
         : bug.brief ? el("pre", {}, bug.brief) : el("p", {}, bug.sentence),
-      bug.report ? null : hint("It was known, so this search made no report of it."));
+      bug.report ? null : hint(bug.known ? "It was known, so this search made no report of it." : "Its record is not kept here."));
   }
   if (bugs.length) section("bugs", "Findings", bugs.map(drawBug));
   const cards = bugs.filter((bug) => !bug.known && bug.card);
@@ -39,7 +39,7 @@
   }
   if (rows.length) section("experiments", "What was tested", el("ul", {}, rows.map((row) => el("li", {}, row))), distinct(experiments.map((group) => group.kind)).map(drawExperiments));
   if (doubts.length) {
-    section("doubts", "Tries without a verdict", table(null, ["Tries", "Why", "The first"], doubts.map((doubt) => [count(doubt.tries), doubt.sentence, link(doubt.plan, "plan")]), ["number", "", "time"]));
+    section("doubts", "Tries without a verdict", table(null, ["Tries", "Why", "The first"], doubts.map((doubt) => [count(doubt.tries), doubt.sentence, blocks.ifRawFiles("", link(doubt.plan, "plan"), doubt.plan)]), ["number", "", "time"]));
   }
 
   const counts = (kind, verb, byName) => (Object.keys(byName).length ? table(null, [kind, verb, "Violated in"],

@@ -1,7 +1,8 @@
 "use strict";
 (() => {
-  const { root, el, svg, byId, color, count, plural, clip, span, badge, table, chart, legend, legendOf, withTip } = blocks;
+  const { root, el, svg, byId, color, count, plural, span, badge, chart, legend, legendOf, withTip } = blocks;
   const site = JSON.parse(byId("data").textContent);
+  const list = listing("", site.files);
   const NONE = "–";
   const DAY = 86400e3;
 
@@ -11,9 +12,8 @@
       ...summary, cluster: summary.cluster === "jvm" ? "one-jvm" : summary.cluster, name, figures: f, at: Date.parse(summary.startedAt) || 0,
       // The time where the run was, not where the reader is.
       day: summary.startedAt.slice(0, 10), time: summary.startedAt.slice(11, 16),
-      fault: summary.faults.join(" + ") || "no faults",
+      fault: summary.faults.join(", ") || "no faults",
       unknownShare: f && f.operations ? f.unknown / f.operations : null,
-      effective: f ? Object.values(f.effective).reduce((a, b) => a + b, 0) : null,
       text: [name, summary.sentence, summary.violated.join(" "), "seed " + summary.seed, summary.bug || ""].join("\n").toLowerCase(),
     };
   });
@@ -63,23 +63,20 @@
   // ---------------------------------------------------------------- the table of runs
   const percent = (share) => (share === null ? NONE : (100 * share).toFixed(share && share < 0.1 ? 1 : 0) + " %");
   const measured = (run, figure, format) => (run.figures && run.figures[figure] !== null ? format(run.figures[figure]) : NONE);
-  const link = (run) => "runs/" + encodeURIComponent(run.name) + (["failed", "unfinished"].includes(run.verdict) ? "/" : "/report.html");
+  const tested = (run) => [run.system, run.workload].filter(Boolean).join(", ");
+  const twoLines = (first, second) => [first, el("div", { class: "muted" }, second)];
   const COLUMNS = [
-    { head: "Started", by: (run) => run.at, cell: (run) => el("a", { href: link(run) }, run.day ? run.day + " " + run.time : run.name), kind: "time" },
+    { head: "Started", by: (run) => run.at, cell: (run) => twoLines(list.runLink(run.name, run.day ? run.day + " " + run.time : "unknown"), "seed " + run.seed), kind: "time" },
     { head: "Verdict", by: (run) => run.verdict, cell: (run) => badge(run.verdict) },
-    { head: "Result", by: (run) => run.sentence, cell: (run) => withTip(el("span", {}, clip(run.sentence, 100)), [run.name, run.sentence, "seed " + run.seed, run.bug && "planted bug: " + run.bug]), kind: "result" },
-    { head: "Seed", by: (run) => Number(run.seed), cell: (run) => run.seed, kind: "number" },
-    { head: "System", by: (run) => run.system, cell: (run) => run.system },
-    { head: "Workload", by: (run) => run.workload, cell: (run) => run.workload },
-    { head: "Faults", by: (run) => run.fault, cell: (run) => run.fault },
-    { head: "Cluster", by: (run) => run.cluster, cell: (run) => run.cluster + ", " + run.nodes },
+    { head: "Result", by: (run) => run.sentence, cell: list.runResult, kind: "result" },
+    { head: "Tested", by: tested, cell: (run) => twoLines(tested(run), run.cluster + ", " + plural(run.nodes, "node")), kind: "text" },
+    { head: "Faults", by: (run) => run.fault, cell: (run) => twoLines(run.fault, run.figures?.strikes ? list.faultsInEffect(run) + " in effect" : ""), kind: "text" },
     { head: "Operations", by: (run) => run.figures?.operations ?? -1, cell: (run) => measured(run, "operations", count), kind: "number" },
     { head: "ok/s", by: (run) => run.figures?.okPerSecond ?? -1, cell: (run) => measured(run, "okPerSecond", (n) => count(Math.round(n))), kind: "number" },
     { head: "p99", by: (run) => run.figures?.p99Nanos ?? -1, cell: (run) => measured(run, "p99Nanos", span), kind: "number" },
     { head: "Unknown", by: (run) => run.unknownShare ?? -1, cell: (run) => percent(run.unknownShare), kind: "number" },
-    { head: "In effect", by: (run) => run.effective ?? -1, cell: (run) => (run.figures ? run.effective + " of " + run.figures.strikes : NONE), kind: "number" },
   ];
-  const STEP = 100;
+  const STEP = 25;
   let shown = STEP;
   let order = { column: COLUMNS[0], down: true };
   const heads = COLUMNS.map((column) => {
@@ -106,51 +103,40 @@
     more.textContent = "Show more of the other " + count(sorted.length - shown);
   }
 
-  // ---------------------------------------------------------------- what nights remember
-  const nightly = new Map(site.nights.flatMap((night) => night.signatures.map((seen) => [seen.id, seen.state.toLowerCase()])));
-  const sight = ({ night, revision }) => night + (revision ? " (" + clip(revision, 12) + ")" : "");
-  const path = (file) => file.split("/").map(encodeURIComponent).join("/");
-  /** Sentences often begin with the rule, which is the heading. */
-  const withoutTitle = ({ signature, sentence }) => (signature.rule && sentence.startsWith(signature.rule + ": ") ? sentence.slice(signature.rule.length + 2) : sentence);
-  function showSignatures() {
-    byId("signatures").hidden = !site.signatures.length;
-    if (!site.signatures.length) return;
-    const rows = [...site.signatures].sort((a, b) => a.gone - b.gone || (a.last.night === b.last.night ? b.runs - a.runs : a.last.night < b.last.night ? 1 : -1)).map((it) => [
-      badge(it.gone ? "gone" : nightly.get(it.signature.id) || "known"),
-      el("div", {}, el("b", {}, [it.signature.system, it.signature.kind || it.signature.rule || it.signature.check].filter(Boolean).join(": ")), " ", el("span", { class: "muted mono" }, it.signature.id), el("div", {}, clip(withoutTitle(it), 200)),
-        it.story.length || it.command ? el("details", { class: "story" }, el("summary", {}, "The smallest run"), el("pre", {}, [...it.story, "", it.command].join("\n").trim()), it.repeats && el("p", { class: "hint" }, "It repeats in " + it.repeats + " replays.")) : null,
-        it.report && el("a", { href: path(it.report) }, "its report"), " ", it.plan && el("a", { href: path(it.plan) }, "its plan")),
-      it.campaign, count(it.runs), count(it.nights), sight(it.first), sight(it.last),
-    ]);
-    byId("signatures").querySelector(".body").append(table(null, ["", "Violation", "Campaign", "Runs", "Nights", "First seen", "Last seen"], rows, ["", "", "", "number", "number", "time", "time"]));
-  }
-  /** A night with known violations has exit code 0, but is not valid. */
-  const resultOf = (night) => (night.exitCode === 0 && sum(night, "violated") ? "known" : ["valid", "violated", "undecided"][night.exitCode] || "failed");
-  const sum = (night, figure) => night.campaigns.reduce((all, campaign) => all + campaign[figure], 0);
-  const reportOf = (id) => site.signatures.find((it) => it.signature.id === id)?.report || site.searches.flatMap((search) => search.bugs).find((bug) => bug.id === id && bug.report)?.report;
-  const finding = (title, report) => el("div", {}, report ? el("a", { href: path(report) }, title) : title);
-  const triesOf = (head) => Object.values(head.tries).reduce((a, b) => a + b, 0);
-  const searchLink = (head, text) => el("a", { href: path("searches/" + head.name + "/index.html") }, text);
-  const searchesOf = (night) => site.searches.filter(({ head }) => Date.parse(head.writtenAt) >= Date.parse(night.startedAt) && Date.parse(head.writtenAt) <= Date.parse(night.endedAt));
-  function showSearches() {
-    byId("searches").hidden = !site.searches.length;
-    const rows = site.searches.map(({ head, bugs }) => [
-      head.writtenAt.slice(0, 16).replace("T", " "), badge(head.verdict), searchLink(head, head.name),
-      el("div", {}, clip(head.sentence, 200), bugs.map((bug) => finding(bug.title, bug.report || reportOf(bug.id)))), count(triesOf(head)),
-    ]);
-    byId("searches").querySelector(".body").append(table(null, ["Written", "Verdict", "Search", "Result", "Tries"], rows, ["time", "", "", "", "number"]));
+  // ---------------------------------------------------------------- nights, their bugs, and searches
+  function fill(id, ...parts) {
+    byId(id).hidden = false;
+    byId(id).querySelector(".body").append(el("div", {}, ...parts));
   }
   function showNights() {
-    byId("nights").hidden = !site.nights.length;
-    if (!site.nights.length) return;
-    const rows = [...site.nights].reverse().map((night) => [
-      night.night, badge(resultOf(night)),
-      el("div", {}, night.sentence, night.signatures.map((seen) => finding(seen.state.toLowerCase() + ": " + seen.title, reportOf(seen.id))),
-        searchesOf(night).map(({ head }) => el("div", {}, searchLink(head, "search " + head.name), ", " + plural(triesOf(head), "try", "tries"))),
-        night.warnings.map((warning) => el("div", { class: "muted" }, "⚠ " + warning))),
-      count(sum(night, "runs")), count(sum(night, "violated")), count(sum(night, "undecided")), clip(night.revision, 12),
-    ]);
-    byId("nights").querySelector(".body").append(table(null, ["Night", "Result", "", "Runs", "Violated", "Undecided", "Revision"], rows, ["time", "", "", "number", "number", "number", "mono"]));
+    const last = site.nights.at(-1), earlier = site.earlierNights;
+    document.querySelector("header").append(list.banner(last, el("a", { href: list.nightHref(last.night) }, "Latest night, " + last.night)));
+    const square = (night) => {
+      const outcome = list.outcomeOf(night), label = [list.sight(night), list.headline(night), ...night.signatures.slice(0, 3).map((seen) => seen.title)];
+      return withTip(el("a", { class: outcome, href: list.nightHref(night.night), "aria-label": label.join(": ") }, el("b", {}, list.OUTCOMES[outcome][0]), night.night.slice(5, 10)), label);
+    };
+    fill("nights", el("div", { class: "strip" }, site.nights.map(square)), legend(Object.values(list.OUTCOMES).map((outcome) => [null, outcome.join(" ")])),
+      el("p", { class: "links hint" }, "Campaigns of the latest night:", last.campaigns.map(({ name }) => el("a", { href: list.nightHref(last.night) + "#campaign-" + encodeURIComponent(name) }, name))),
+      earlier.length ? el("details", {}, el("summary", {}, plural(earlier.length, "earlier night")), el("p", { class: "links hint" }, earlier.map((name) => el("a", { href: list.nightHref(name) }, name)))) : null);
+  }
+  function showBugs() {
+    // The newest night that mentions a violation has its group, and its place in that group.
+    const mentions = [...site.nights].reverse().flatMap((night) => night.signatures);
+    const bugs = site.signatures.map((bug) => {
+      const { id } = bug.signature, place = mentions.findIndex((seen) => seen.id === id), seen = mentions[place];
+      const state = bug.gone ? "GONE" : site.nights.at(-1)?.signatures.includes(seen) ? seen.state : "KNOWN";
+      return { ...bug, id, state, title: site.titles[id], place: seen ? place : mentions.length, group: seen?.group || id, issue: seen?.issue, since: seen?.details?.since || bug.first };
+    }).sort((a, b) => a.place - b.place);
+    const draw = (some) => [...group(some, (bug) => bug.group).values()].map((violations) => {
+      const { since, last, runs: runCount, nights, campaign, story, repeats } = violations[0];
+      return list.bug(violations, [
+        ["Since", [el("b", {}, list.sight(since)), `; seen in ${plural(runCount, "run")} on ${plural(nights, "night")}, last on ${last.night} by the campaign ${campaign}`]],
+        ["Smallest run", story.length && el("details", { class: "story" }, el("summary", {}, "What happens in it" + (repeats ? ` (${repeats})` : "")), el("pre", {}, story.join("\n")))],
+      ]);
+    });
+    const open = draw(bugs.filter((bug) => !bug.gone)), gone = draw(bugs.filter((bug) => bug.gone));
+    fill("signatures", open.length ? open : el("p", { class: "bug" }, site.notes.length ? "None could be read." : "None."),
+      gone.length ? el("details", { class: "bug" }, el("summary", {}, plural(gone.length, "bug is", "bugs are") + " gone"), gone) : null);
   }
 
   // ---------------------------------------------------------------- workload × fault × system
@@ -190,44 +176,24 @@
   }
 
   // ---------------------------------------------------------------- trends
-  const median = (values) => {
-    const sorted = values.filter((value) => value !== null && value !== undefined).sort((a, b) => a - b);
-    return sorted.length ? sorted[Math.floor((sorted.length - 1) / 2)] : null;
-  };
   const LINES = [["ok", []], ["partition", [7, 3]], ["valid", [2, 3]], ["unknown", [9, 2, 2, 2]], ["pause", []], ["undecided", [4, 2]]];
   const short = (n) => (n >= 1e6 ? n / 1e6 + " M" : n >= 1e4 ? n / 1e3 + " k" : count(Math.round(n * 100) / 100));
-  const names = (some, of) => [...group(some.flatMap((run) => Object.entries(of(run))), ([name]) => name)].sort((a, b) => b[1].length - a[1].length).slice(0, LINES.length).map(([name]) => name).sort();
-  function showTrends(found) {
-    const measuredRuns = found.filter((run) => run.figures && run.day);
-    const days = [...group(measuredRuns, (run) => run.day)].sort(([a], [b]) => (a < b ? -1 : 1));
-    const grid = byId("trends").querySelector(".body");
-    byId("trends").hidden = days.length < 2;
+  /** Each campaign has its own line, because the figures of different systems and clusters are not comparable. */
+  function showTrends() {
+    const medians = (night, name) => night.campaigns.find((campaign) => campaign.name === name)?.tested.medians || {};
+    const nights = [...new Map(site.nights.map((night) => [Date.parse(night.night.slice(0, 10)), night]))];
+    const names = distinct(site.nights.flatMap((night) => night.campaigns.map(({ name }) => name)))
+      .filter((name) => nights.filter(([, night]) => "okPerSecond" in medians(night, name)).length > 1);
+    const lines = (figure) => names.map((name) => [name, nights.map(([, night]) => medians(night, name)[figure] ?? null)]);
+    const grid = byId("trends").querySelector(".body"), xs = nights.map(([day]) => day);
+    byId("trends").hidden = !names.length;
     grid.replaceChildren();
-    const xs = days.map(([day]) => Date.parse(day));
-    const perDay = (of) => days.map(([, some]) => median(some.map(of)));
-    trend(grid, "Throughput, ok per second", xs, [["ok/s", perDay((run) => run.figures.okPerSecond)]], short);
-    trend(grid, "Latency of successful operations", xs, [["median", perDay((run) => run.figures.p50Nanos)], ["p99", perDay((run) => run.figures.p99Nanos)]], span, true);
-    trend(grid, "Time without a leader, for each run", xs, [["no leader", perDay((run) => run.figures.leaderlessNanos)]], span);
-    trend(grid, "Share of operations with an unknown outcome", xs, [["unknown", perDay((run) => run.unknownShare)]], percent);
-    trend(grid, "Faults in effect, for each run", xs, names(measuredRuns, (run) => run.figures.effective).map((name) => [name, perDay((run) => run.figures.effective[name])]), short);
-    trend(grid, "Events in the nodes, for each run", xs, names(measuredRuns, (run) => run.figures.events).map((name) => [name, perDay((run) => run.figures.events[name])]), short);
-  }
-  function showCoverage() {
-    if (site.nights.length < 2) return;
-    const coverage = site.nights.map((night) => {
-      const all = {};
-      for (const campaign of night.campaigns) for (const [name, n] of Object.entries(campaign.coverage)) all[name] = (all[name] || 0) + n;
-      return all;
-    });
-    const stage = el("div", { class: "grid" });
-    const body = byId("nights").querySelector(".body");
-    body.querySelector(".grid")?.remove();
-    body.append(stage);
-    trend(stage, "Coverage of each nightly run", site.nights.map((night) => Date.parse(night.night.slice(0, 10)) || 0),
-      names(coverage, (all) => all).map((name) => [name, coverage.map((all) => all[name] ?? null)]), short, true);
+    trend(grid, "Successful operations per second", xs, lines("okPerSecond"), short);
+    trend(grid, "Their latency (p99)", xs, lines("p99Nanos"), span, true);
+    trend(grid, "Time without a leader in a run", xs, lines("leaderlessNanos"), span);
   }
   function trend(grid, title, xs, lines, format, log = false) {
-    const sets = lines.map(([label, values], i) => ({ label, values, ink: LINES[i][0], dash: LINES[i][1], width: 2, dots: xs.length < 40 })).filter((set) => set.values.some((value) => value !== null));
+    const sets = lines.map(([label, values], i) => ({ label, values, ink: LINES[i % LINES.length][0], dash: LINES[i % LINES.length][1], width: 2, dots: true })).filter((set) => set.values.some((value) => value !== null));
     if (!sets.length) return;
     const stage = el("div", { class: "stage" });
     grid.append(el("div", {}, el("h3", {}, title), legend(sets.map(legendOf)), stage));
@@ -247,28 +213,25 @@
 
   // ---------------------------------------------------------------- all of it
   byId("written").textContent = "written " + site.writtenAt.slice(0, 16).replace("T", " ");
-  const parts = [showMatrix, showCoverage, showTrends, showRuns];
-  for (const note of site.notes) byId("tiles").after(el("p", { class: "notice" }, note));
-  showSignatures();
-  showNights();
-  showSearches();
+  if (site.nights.length) showNights();
+  if (site.nights.length || site.signatures.length) showBugs();
+  if (site.searches.length) fill("searches", list.searches(site.searches));
+  document.querySelector("header").append(...site.notes.map((note) => el("p", { class: "notice" }, note)));
   function show(fromTheTop = true) {
     if (fromTheTop) shown = STEP;
     for (const [name, input] of inputs) if (document.activeElement !== input) input.value = chosen.get(name) || "";
     const found = matching();
     clear.hidden = !chosen.size;
     matched.textContent = (chosen.size ? count(found.length) + " of " : "") + plural(runs.length, "run") + (chosen.has("day") ? " · " + chosen.get("day") : "");
-    for (const part of parts) part(found);
+    showRuns(found);
+    showMatrix(found);
   }
-  const inADay = runs.filter((run) => run.at > latest - DAY);
-  const searched = site.searches.length ? [["Tries in " + plural(site.searches.length, "search", "searches"), count(site.searches.reduce((all, { head }) => all + triesOf(head), 0))]] : [];
-  const tiles = [...searched, ["Recorded runs", count(runs.length)], ...["valid", "violated", "undecided", "failed", "unfinished"].map((verdict) => ["Last day: " + verdict, count(inADay.filter((run) => run.verdict === verdict).length)])];
-  byId("tiles").append(...tiles.map(([name, value]) => el("div", {}, el("dt", {}, name), el("dd", {}, value))));
   addEventListener("hashchange", () => { readAddress(); show(); });
   readAddress();
   show();
-  blocks.theme(() => show());
+  showTrends();
+  blocks.theme(() => { show(); showTrends(); });
   let timer = 0;
-  addEventListener("resize", () => { clearTimeout(timer); timer = setTimeout(() => { showCoverage(); showTrends(matching()); }, 100); });
+  addEventListener("resize", () => { clearTimeout(timer); timer = setTimeout(showTrends, 100); });
   root.dataset.drawn = "true";
 })();

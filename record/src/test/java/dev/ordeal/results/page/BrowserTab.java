@@ -74,11 +74,15 @@ public final class BrowserTab implements AutoCloseable {
     }
 
     public void open(Path page, int width) throws Exception {
+        open(page.toUri(), width);
+    }
+
+    public void open(URI page, int width) throws Exception {
         errors.clear();
         call(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
-        call("Page.navigate", Map.of("url", page.toUri().toString()));
+        call("Page.navigate", Map.of("url", page.toString()));
         evaluate(
                 "document.readyState === 'complete' || new Promise((done) => addEventListener('load', () => done(true)))");
         assertThat(evaluate("document.documentElement.dataset.drawn").asText()).isEqualTo("true");
@@ -102,6 +106,13 @@ public final class BrowserTab implements AutoCloseable {
         assertThat(reply.has("exceptionDetails")).as(reply.toString()).isFalse();
         assertThat(errors).isEmpty();
         return reply.path("result").path("value");
+    }
+
+    /// Waits until an expression is true, for at most a thousand frames.
+    public void await(String condition) throws Exception {
+        for (int frame = 0; !evaluate("Boolean(" + condition + ")").asBoolean(); frame++) {
+            assertThat(frame).as(condition).isLessThan(1_000);
+        }
     }
 
     public List<String> texts(String selector) throws Exception {

@@ -113,12 +113,26 @@ final class TimelinePageIT {
     void theKeyboardMovesThroughTheOperations(int width, @TempDir Path folder) throws Exception {
         BrowserTab tab = open(folder, width);
         tab.click("#only-evidence");
-        tab.press("Tab", "ArrowDown");
-        assertThat(tab.texts(ROWS)).containsExactly("#0 begins: write x = v1", "#0 ends: ok");
+        tab.press("Tab", "Tab", "ArrowDown");
+        assertThat(tab.texts(ROWS))
+                .containsExactly("#0 begins: write x = v1", "#0 ends: ok", MARKUP);
         tab.press("ArrowDown");
         assertThat(tab.texts(ROWS)).contains("set x v2").doesNotContain("#0 ends: ok");
         tab.press("Escape");
         assertThat(tab.texts(ROWS)).contains("idle", "#0 ends: ok");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1400, 390})
+    void anOperationIsFoundByItsWordsWithTheNearestLogLines(int width, @TempDir Path folder)
+            throws Exception {
+        BrowserTab tab = open(folder, width);
+        tab.click("#history");
+        tab.press("u", "n", "k");
+        assertThat(tab.texts("#by-operation optgroup option"))
+                .containsExactly("#3 write y = v3 (unknown)");
+        assertThat(tab.texts(".chosen").getFirst()).contains("through n1", "no answer within 1 s");
+        assertThat(tab.texts(ROWS)).contains(MARKUP);
     }
 
     @Test

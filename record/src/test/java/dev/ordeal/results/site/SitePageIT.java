@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.HttpOutcomes;
 import dev.ordeal.results.night.Night;
+import dev.ordeal.results.night.Sightings.Sight;
 import dev.ordeal.results.page.Browser;
 import dev.ordeal.results.page.BrowserTab;
 import dev.ordeal.results.report.RunSummary;
 import dev.ordeal.results.report.StatusCounts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -67,21 +69,20 @@ final class SitePageIT {
                     .write(results);
         }
         assertThat(open(""))
-                .contains(">Seed</button>", "<dt>Last day: unfinished</dt>")
-                .contains(">300 runs<", "Throughput, ok per second", "<canvas")
-                .containsOnlyOnce("<h3>Coverage of each nightly run</h3>")
                 .contains(
-                        "no new violation, 1 known",
-                        "elections fell by half",
-                        "<span class=\"badge known\">");
+                        ">300 runs<",
+                        "<h1>no new violation, 1 known</h1>",
+                        "<a class=\"known\" href=\"nights/2026-03-01/index.html\"");
         assertThat(open("#system=etcd&verdict=valid"))
                 .containsPattern(">\\d+ of 300 runs<")
-                .doesNotContain("<td class=\"\">redis</td>");
+                .doesNotContain("<td class=\"text\">redis");
     }
 
     @Test
     void aSearchHasAPageThatItsNightLinksTo() throws Exception {
         Path search = results.resolve("searches/shop-1");
+        Files.createFile(
+                Files.createDirectories(results.resolve("runs/r+1")).resolve("report.html"));
         new SearchPage(
                         new SearchPage.Head(
                                 "shop-1",
@@ -155,11 +156,96 @@ final class SitePageIT {
                 assertThat(tab.texts("#grid td")).startsWith("api", "3", "–", "db", "–", "never");
                 assertThat(tab.texts("img")).isEmpty();
 
-                tab.open(site.page(), width);
-                assertThat(tab.texts("#nights a"))
-                        .containsExactly("new: sold twice", "search shop-1");
-                assertThat(tab.texts("#tiles dd")).startsWith("68");
+                assertThat(tab.texts(".crumbs a"))
+                        .containsExactly("All results", "night 2026-03-01");
+
+                tab.open(NightPage.file(results, "2026-03-01"), width);
+                assertThat(tab.texts("#records a")).containsExactly("shop-1", "sold twice");
             }
+        }
+    }
+
+    @Test
+    void theFirstScreenOfANightAnswersTheMorningsQuestions() throws Exception {
+        String markup = "<img src=x>";
+        Night.Details details =
+                new Night.Details(
+                        markup,
+                        "k1 lost " + markup,
+                        new Sight("2026-03-02", "bad2"),
+                        new Sight("2026-03-01", "good1"),
+                        "ordeal replay lost.json",
+                        null,
+                        true);
+        Night.Tested tested =
+                new Night.Tested(
+                        List.of("ordeal run register"),
+                        0,
+                        List.of(),
+                        List.of(),
+                        List.of(new Night.Undecided("no answers for 36 s", "ordeal run --seed 5")),
+                        List.of(),
+                        Map.of());
+        new Night(
+                        "2026-03-02",
+                        markup,
+                        "bad2",
+                        "2026-03-02T01:00:00Z",
+                        "2026-03-02T03:00:00Z",
+                        1,
+                        "2 new",
+                        List.of(
+                                new Night.Campaign(
+                                        markup,
+                                        "run",
+                                        3,
+                                        1,
+                                        1,
+                                        1,
+                                        0,
+                                        9,
+                                        9,
+                                        Map.of("effective kill", 4L, "effective clock", 0L),
+                                        tested)),
+                        List.of(
+                                new Night.Seen(
+                                        "a",
+                                        "lost write",
+                                        Night.State.NEW,
+                                        1,
+                                        "javascript:0",
+                                        "a",
+                                        details),
+                                new Night.Seen(
+                                        "b", "wrong count", Night.State.NEW, 1, "", "a", details)),
+                        List.of("elections fell by half"))
+                .write(results);
+        new ResultsSite(results).refresh(Set.of());
+
+        try (BrowserTab tab = browser.tab(results.resolve("profile"))) {
+            tab.open(NightPage.file(results, "2026-03-02"), 1400);
+            assertThat(tab.texts("h1")).containsExactly("1 new bug since revision bad2");
+            assertThat(tab.texts("#new .bug"))
+                    .singleElement()
+                    .asString()
+                    .contains(
+                            "revision bad2",
+                            "not seen at revision good1",
+                            "ordeal replay lost.json",
+                            "wrong count");
+            assertThat(tab.texts("#undecided").getFirst())
+                    .contains(
+                            "no answers for 36 s",
+                            "ordeal run --seed 5",
+                            "never took effect: clock",
+                            "elections fell by half");
+            assertThat(tab.texts("#tested").getFirst()).contains("ordeal run register", "kill");
+            assertThat(
+                            tab.evaluate(
+                                            "document.querySelector('#tested').getBoundingClientRect().bottom")
+                                    .asInt())
+                    .isLessThan(900);
+            assertThat(tab.texts("img, a[href^=javascript]")).isEmpty();
         }
     }
 

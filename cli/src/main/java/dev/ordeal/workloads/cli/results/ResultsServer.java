@@ -11,7 +11,9 @@ import com.sun.net.httpserver.SimpleFileServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -23,9 +25,23 @@ final class ResultsServer {
     private static final Pattern LOCAL =
             Pattern.compile("(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?");
 
+    /// Browsers would download these files instead of showing them. No part of the path is empty or begins with a dot.
+    private static final Pattern TEXT =
+            Pattern.compile("(/[^./\\\\\\x00][^/\\\\\\x00]*)+\\.(log|jsonl|md|txt|times|ya?ml)");
+
     /// @param port 0 for any free one
     static HttpServer start(Path folder, int port) throws IOException {
-        HttpHandler files = SimpleFileServer.createFileHandler(folder);
+        HttpHandler anyFile = SimpleFileServer.createFileHandler(folder);
+        Path root = folder.toRealPath();
+        HttpHandler files =
+                exchange -> {
+                    Optional<Path> text = textFile(root, exchange.getRequestURI().getPath());
+                    if (text.isPresent()) {
+                        sendText(text.get(), exchange);
+                    } else {
+                        anyFile.handle(exchange);
+                    }
+                };
         HttpHandler others = HttpHandlers.of(405, Headers.of("Allow", "GET"), "");
         Predicate<Request> reads = it -> it.getRequestMethod().equals("GET");
         HttpHandler here = HttpHandlers.handleOrElse(reads, files, others);
@@ -41,6 +57,29 @@ final class ResultsServer {
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.start();
         return server;
+    }
+
+    /// Empty for other kinds of files, and if the path has a symbolic link.
+    private static Optional<Path> textFile(Path root, String path) throws IOException {
+        if (!TEXT.matcher(path).matches()) {
+            return Optional.empty();
+        }
+        Path file = root.resolve(path.substring(1));
+        boolean isServed =
+                Files.isRegularFile(file)
+                        && Files.isReadable(file)
+                        && file.startsWith(root)
+                        && file.toRealPath().equals(file);
+        return isServed ? Optional.of(file) : Optional.empty();
+    }
+
+    private static void sendText(Path file, HttpExchange exchange) throws IOException {
+        try (exchange) {
+            exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+            // Without a length, because a log may still grow.
+            exchange.sendResponseHeaders(200, 0);
+            Files.copy(file, exchange.getResponseBody());
+        }
     }
 
     private static boolean isLocal(Request request) {

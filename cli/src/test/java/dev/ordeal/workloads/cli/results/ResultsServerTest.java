@@ -26,6 +26,9 @@ final class ResultsServerTest {
         Files.writeString(folder.resolve("secret"), "secret");
         Files.createSymbolicLink(results.resolve("link"), folder.resolve("secret"));
         Files.createSymbolicLink(results.resolve("up"), folder);
+        Files.writeString(folder.resolve("secret.log"), "secret");
+        Files.writeString(results.resolve(".hidden.log"), "secret");
+        Files.createSymbolicLink(results.resolve("link.log"), folder.resolve("secret"));
         server = ResultsServer.start(results, 0);
     }
 
@@ -55,6 +58,15 @@ final class ResultsServerTest {
     }
 
     @Test
+    void logsHistoriesAndMarkdownAreShownAsText() throws IOException {
+        for (String name : new String[] {"node.log", "history.jsonl", "finding.md"}) {
+            Files.writeString(folder.resolve("results/runs/a+" + name), "<b>größer");
+            assertThat(request("GET /runs/a%2B" + name, "localhost"))
+                    .contains("text/plain; charset=utf-8", "nosniff", "<b>größer");
+        }
+    }
+
+    @Test
     void nothingOutsideTheFolderIsRead() throws IOException {
         for (String path :
                 new String[] {
@@ -64,6 +76,10 @@ final class ResultsServerTest {
                     "/..%2fsecret",
                     "//" + folder + "/secret",
                     "/link",
+                    "/link.log",
+                    "/up/secret.log",
+                    "/%2e%2e/secret.log",
+                    "/.hidden.log",
                     "/up/secret"
                 }) {
             assertThat(request("GET " + path, "localhost"))

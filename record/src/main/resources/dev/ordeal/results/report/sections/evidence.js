@@ -72,7 +72,7 @@
       one.core.slice().sort((a, b) => a.invoked - b.invoked).map((o, i) => [
         String(i + 1), el("b", { style: "display:inline-block;min-width:11em" }, o.what), o.process, ...(nodes ? [o.node || "–"] : []), at(o.invoked, digitsFor(one)),
         o.ended === null ? "never" : at(o.ended, digitsFor(one)) + " (" + span(o.ended - o.invoked) + ")",
-        OUTCOMES[o.outcome] + (o.error ? ": " + o.error : ""), "#" + o.index]),
+        OUTCOMES[o.outcome] + (o.error ? ": " + o.error : ""), el("a", { href: "#operation-" + o.index }, "#" + o.index)]),
       ["", "", "", ...(nodes ? [""] : []), "time", "time", "", "number"]);
   }
 
@@ -100,7 +100,7 @@
       el("span", {}, sampleBar(OK), "answered ok"),
       one.core.concat(around).some((o) => o.outcome === FAILED) ? el("span", {}, sampleBar(FAILED), "failed, no effect") : null,
       one.core.concat(around).some((o) => o.outcome === UNKNOWN) ? el("span", {}, sampleBar(UNKNOWN), "no response: may take effect at any later time") : null,
-      one.arrows.length ? el("span", {}, sample((s) => s.append(arrow(1, 6, 25, 6))), "answered before the other was called, so it must come first") : null,
+      one.arrows.length ? el("span", {}, sample((s) => s.append(arrow(1, 6, 25, 6))), "answered before the other was called" + (one.order ? ", so it must come first" : "")) : null,
       el("span", {}, "A bar begins at the call and ends at the response. Long gaps are drawn shorter; the numbers above them are the real times."));
     let withOthers = around.length > 0 && around.length <= 16;
     if (around.length) {

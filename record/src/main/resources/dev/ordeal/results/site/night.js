@@ -1,0 +1,97 @@
+"use strict";
+(() => {
+  const { root, el, byId, count, plural, span, badge, table, command } = blocks;
+  const { night, groups, details, runs, searches, files, previous, next } = JSON.parse(byId("data").textContent);
+  const list = listing("../../", files);
+  const EFFECTIVE = "effective ", DOUBTS = "inconclusive results";
+  const hint = (text) => el("p", { class: "hint" }, text);
+  const section = (attributes, heading, ...parts) => document.querySelector("main").append(el("section", attributes, el("h2", {}, heading), el("div", { class: "body" }, ...parts)));
+  const campaignLink = (name) => (night.campaigns.some((campaign) => campaign.name === name) ? el("a", { href: "#campaign-" + encodeURIComponent(name) }, name) : name);
+  const effective = (campaign) => Object.entries(campaign.coverage).filter(([name]) => name.startsWith(EFFECTIVE)).map(([name, n]) => [name.slice(EFFECTIVE.length), n]);
+
+  if (previous) byId("neighbours").append(el("a", { href: list.nightHref(previous), rel: "prev" }, "← " + previous));
+  if (next) byId("neighbours").append(el("a", { href: list.nightHref(next), rel: "next" }, next + " →"));
+  document.querySelector("header").append(list.banner(night, "Night " + night.night));
+
+  // ---------------------------------------------------------------- what broke, since when, and how to repeat it
+  function drawBug(group) {
+    const violations = group.map((seen) => ({ ...seen, ...details[seen.id] }));
+    const { since, lastWithout, campaign, runs: tonight, state, failsJob } = violations[0];
+    const seen = tonight ? ["seen in " + plural(tonight, "run"), ...(campaign ? [" of the campaign ", campaignLink(campaign)] : [])]
+      : [state === "GONE" ? "no longer seen" : "not seen, but not yet known to be fixed"];
+    return list.bug(violations, [
+      [state === "GONE" ? "First seen" : "Since", since && [el("b", {}, list.sight(since)), lastWithout ? "; not seen at " + list.sight(lastWithout) : ""]],
+      ["This night", [...seen, failsJob && state === "KNOWN" ? "; it fails the job until it is fixed, or listed as known in the suite" : ""]],
+    ]);
+  }
+  function showBugs(state, heading) {
+    const some = groups.filter((group) => list.stateOf(group) === state);
+    if (some.length) section({ id: state }, heading, some.map(drawBug));
+  }
+
+  // ---------------------------------------------------------------- what was undecided, and why
+  function doubts(campaign) {
+    const { undecided } = campaign.tested, unexplained = campaign.undecided + campaign.failed - undecided.length;
+    const idleFaults = effective(campaign).filter(([, n]) => !n).map(([fault]) => fault);
+    const withReason = (run) => el("div", {}, el("p", {}, campaignLink(campaign.name), ": " + run.reason), run.command ? command(run.command) : null);
+    const sentences = [
+      unexplained > 0 && plural(unexplained, undecided.length ? "more run" : "run") + " got no verdict",
+      idleFaults.length && "these faults never took effect: " + idleFaults.join(", "),
+      !campaign.runs && "it made no run",
+      campaign.coverage[DOUBTS] && !undecided.length && plural(campaign.coverage[DOUBTS], "result") + " may hide a violation",
+    ].filter(Boolean);
+    if (!undecided.length && !sentences.length) return [];
+    return el("div", { class: "bug" }, undecided.slice(0, 1).map(withReason),
+      undecided.length > 1 ? el("details", {}, el("summary", {}, plural(undecided.length - 1, "other run") + " without a verdict"), undecided.slice(1).map(withReason)) : null,
+      sentences.length ? el("p", {}, campaignLink(campaign.name), ": " + sentences.join("; ")) : null);
+  }
+  function showDoubts() {
+    const open = night.campaigns.flatMap(doubts), warnings = night.warnings.map((warning) => el("p", { class: "bug" }, "⚠ " + warning));
+    if (open.length || warnings.length) section({ id: "undecided" }, open.length ? "Undecided, and why" : "Warnings", open, warnings);
+  }
+
+  // ---------------------------------------------------------------- what was tested
+  function showTested() {
+    section({ id: "tested" }, "What was tested", table(null, ["Campaign", "What it ran", "Faults that took effect", "Runs", "Time"], night.campaigns.map((campaign) => {
+      const { commands, repeated } = campaign.tested;
+      return [
+        campaignLink(campaign.name),
+        commands.length ? [el("code", {}, commands[0]), commands.length > 1 ? el("span", { class: "muted" }, " and " + plural(commands.length - 1, "variant")) : null] : `a campaign of the kind “${campaign.kind}”`,
+        effective(campaign).map(([fault, n]) => `${count(n)}\u00a0×\u00a0${fault}`).join(", ") || "none counted",
+        [list.verdicts((verdict) => campaign[verdict]) || "none", repeated ? el("div", { class: "muted" }, count(repeated) + " of them from earlier nights") : null],
+        span(campaign.seconds * 1e9),
+      ];
+    }), ["text", "result", "text", "time", "number"]));
+  }
+  function records(someRuns, someSearches) {
+    const rows = [...someRuns].sort((a, b) => (a.summary.verdict === "valid") - (b.summary.verdict === "valid")).map(({ name, summary: run }) => [
+      list.runLink(name, "seed " + run.seed), badge(run.verdict), list.runResult(run), `${run.system}, ${run.workload}`, run.faults.join(", ") || "none", list.faultsInEffect(run),
+    ]);
+    return [
+      someSearches.length ? list.searches(someSearches) : null,
+      rows.length ? table(null, ["Run", "Verdict", "Result", "Tested", "Faults", "In effect"], rows, ["time", "", "result", "text", "text", "number"]) : null,
+    ];
+  }
+  function showCampaign({ name, tested, coverage }) {
+    const kept = runs.filter((run) => tested.records.includes(run.name)), deleted = tested.records.length - kept.length;
+    const events = Object.entries(coverage).filter(([event]) => !event.startsWith(EFFECTIVE)).map(([event, n]) => `${event}: ${count(n)}`);
+    section({ id: "campaign-" + name, class: "campaign" }, "Campaign: " + name, tested.commands.map(command),
+      tested.notes.length ? el("ul", {}, tested.notes.map((note) => el("li", {}, note))) : null,
+      records(kept, searches.filter((search) => tested.searches.includes(search.head.name))),
+      deleted ? hint(plural(deleted, "record is", "records are") + " no longer kept.") : null, events.length ? hint(events.join(" · ")) : null);
+  }
+
+  // Known bugs come after the night's tests if there is news, so that the first screen has room for both.
+  const hasNews = ["new", "undecided", "failed"].includes(list.outcomeOf(night));
+  showBugs("new", "New");
+  if (!hasNews) showBugs("known", "Still open");
+  showDoubts();
+  showTested();
+  if (hasNews) showBugs("known", "Still open");
+  showBugs("gone", "Gone");
+  night.campaigns.forEach(showCampaign);
+  const isListed = night.campaigns.some(({ tested }) => tested.records.length || tested.searches.length);
+  if (!isListed && (runs.length || searches.length)) section({ id: "records", class: "campaign" }, "Recorded during this night", records(runs, searches));
+  blocks.theme(() => {});
+  root.dataset.drawn = "true";
+})();
