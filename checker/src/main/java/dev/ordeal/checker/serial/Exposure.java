@@ -33,8 +33,13 @@ public record Exposure(String field, List<Condition> conditions) {
         conditions = List.copyOf(conditions);
     }
 
-    /// For a finding whose references are not known any more.
-    public static Exposure assumed(String field) {
+    /// For a finding of which only the id is known. Its symptom is a [site][Anomaly#site], or [that of 0.3.0][Anomaly#symptom].
+    public static Exposure ofSymptom(String symptom) {
+        String damage = symptom.replaceFirst("^.*?: ", "");
+        String field =
+                damage.startsWith(Anomaly.Kind.BOTH_ACCEPTED.words())
+                        ? SerialCheck.ANSWERS
+                        : damage.replaceFirst("^[a-z ]+? in ", "");
         return new Exposure(
                 field,
                 List.of(

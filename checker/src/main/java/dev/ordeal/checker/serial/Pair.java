@@ -44,7 +44,9 @@ record Pair(List<Actor> preparation, Actor a, Actor b, boolean isRetry, Variant 
 
     /// The fields in which it may differ from its references.
     List<String> acceptedBy(SerialCheck check) {
-        return check.accepted().getOrDefault(name(), List.of());
+        return Stream.of(name(), name() + variant.suffix())
+                .flatMap(name -> check.accepted().getOrDefault(name, List.of()).stream())
+                .toList();
     }
 
     /// The preparation, followed by some requests.

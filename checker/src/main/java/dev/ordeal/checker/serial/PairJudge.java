@@ -40,10 +40,7 @@ final class PairJudge {
         this.references = references;
         this.controls =
                 controls.stream().filter(control -> whyUnusable(control).isEmpty()).toList();
-        accepted =
-                Stream.of(pair.name(), pair.name() + pair.variant().suffix())
-                        .flatMap(name -> check.accepted().getOrDefault(name, List.of()).stream())
-                        .toList();
+        accepted = pair.acceptedBy(check);
     }
 
     /// Call it once.

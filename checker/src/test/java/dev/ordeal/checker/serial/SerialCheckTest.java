@@ -175,7 +175,8 @@ final class SerialCheckTest {
     @Test
     void aLimitCanOnlyBeExceededAgainWhileThePairReachesIt() {
         serial = done -> count(Math.min(1, done));
-        Exposure ofRefusal = Exposure.assumed(SerialCheck.ANSWERS);
+        Exposure ofRefusal =
+                Exposure.ofSymptom("add + add (at the limit): both accepted in item/count");
 
         assertThat(lostBy(exposure("item/count"), later -> {}).orElseThrow())
                 .contains("now changes item/count too");
@@ -186,7 +187,10 @@ final class SerialCheckTest {
 
     @Test
     void aListThatIsAlwaysEmptyStillCountsAsShown() {
-        assertThat(lostBy(Exposure.assumed("item/rows"), later -> later.serial = done -> rows(0)))
+        assertThat(
+                        lostBy(
+                                Exposure.ofSymptom("add + add: item/rows"),
+                                later -> later.serial = done -> rows(0)))
                 .isEmpty();
     }
 

@@ -101,7 +101,7 @@ final class RetestTest {
                         bug("commit"),
                         N1_LEADS,
                         List.of("pause"),
-                        Exposure.assumed("room/booked"));
+                        Exposure.ofSymptom("book + book: room/booked"));
         Path file = directory.resolve("new/kept.json");
         RegressionFile.write(kept, file);
 

@@ -18,6 +18,7 @@ import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.StoredFindings;
 import dev.ordeal.workloads.session.UserChecks;
 import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.triage.Violation;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -75,21 +76,17 @@ public record Regression(
                 bug,
                 Roles.in(record.history(), plan.spec().services()),
                 faultsIn(record.history()),
-                UserChecks.serialCheckOf(run)
-                        .flatMap(check ->
-                                fieldOf(bug, judgement)
-                                        .flatMap(
-                                                new SerialHistory(check, record.history())
-                                                        ::exposureOf))
-                        .orElse(null));
+                bug == null
+                        ? null
+                        : exposureOf(new Violation(bug, judged, judgement), run, record.history())
+                                .orElse(null));
     }
 
-    /// The field of the anomaly that a bug of the serial check stands for.
-    private static Optional<String> fieldOf(@Nullable BugId bug, Judgement judgement) {
-        return Anomaly.allIn(judgement).stream()
-                .filter(anomaly -> bug != null && anomaly.symptom().equals(bug.symptom()))
-                .map(Anomaly::field)
-                .findFirst();
+    private static Optional<Exposure> exposureOf(
+            Violation found, RunDirectory run, History history) {
+        return UserChecks.serialCheckOf(run)
+                .map(check -> new SerialHistory(check, history))
+                .flatMap(serial -> found.anomaly().map(Anomaly::field).flatMap(serial::exposureOf));
     }
 
     static List<String> faultsIn(History history) {

@@ -30,11 +30,11 @@ interface RetestPlans extends PlanSource {
         if (stored.hasSerialEpisodes()
                 && regression.expected() != null
                 && regression.expected().check().equals(SerialCheck.NAME)) {
-            // The symptoms of 0.3.0 are a pair and a field.
-            String field = regression.expected().symptom().replaceFirst("^.*?: ", "");
             return new SerialTries(
                     stored,
-                    Objects.requireNonNullElse(regression.exposure(), Exposure.assumed(field)));
+                    Objects.requireNonNullElse(
+                            regression.exposure(),
+                            Exposure.ofSymptom(regression.expected().symptom())));
         }
         return stored.plan().isOneEpisode() && stored.spec().cluster().isVirtual()
                 ? new EpisodeTries(stored, regression::isTestedBy, seed, maxTries)

@@ -3,11 +3,11 @@ package dev.ordeal.workloads.regression;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.serial.Exposure;
+import dev.ordeal.checker.serial.PairResult;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.checker.serial.SerialHistory;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Try;
-import dev.ordeal.workloads.search.serial.SerialLesson;
 import dev.ordeal.workloads.search.serial.SerialVariants;
 import java.util.Collections;
 import java.util.List;
@@ -80,7 +80,7 @@ final class SerialTries implements RetestPlans {
     /// A pair passes the check if any of its faults took effect. Returns why that is not enough here.
     private Optional<String> countMoments(Try run) {
         List<String> matched =
-                SerialLesson.of(run.plan(), run.outcome()).orElseThrow().pairs().stream()
+                PairResult.allIn(run.outcome().judgement()).stream()
                         .flatMap(pair -> pair.matched().stream())
                         .toList();
         Map<SerialVariants.Moment, List<String>> keys = SerialVariants.keysByMoment(run.plan());

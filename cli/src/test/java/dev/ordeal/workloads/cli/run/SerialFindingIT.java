@@ -44,6 +44,7 @@ final class SerialFindingIT {
                 .containsPattern(
                         "VIOLATED.*lost update: after add . add.*a list of 1, but serial requests give a list of 2");
         faulty.ordeal(0, "keep DIR/results/latest DIR/race.json");
+        assertThat(directory.resolve("race.json")).content().contains("\"exposure\"", "CHANGED");
         Path finding = directory.resolve("results/latest").toRealPath();
 
         assertThat(lists("none").ordeal(0, RETEST))
