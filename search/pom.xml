@@ -61,6 +61,12 @@
       <dependencies>
         <dependency>
           <groupId>dev.ordeal</groupId>
+          <artifactId>ordeal-systems</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordeal</groupId>
           <artifactId>ordeal-results</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

@@ -6,8 +6,8 @@ import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.search.Rng;
+import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.Tolerance;
-import dev.ordeal.workloads.search.guided.ExploredStore;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 final class FaultStrategyTest {
     private static Stream<List<Strike>> draws(FaultStrategy strategy, int nodes) {
-        RunSpec calm = ExploredStore.spec("etcd", nodes);
+        RunSpec calm = Specs.ofRegisters("etcd", nodes);
         RunSpec spec = calm.with(Tolerance.faults(calm));
         EventCatalog events = new EventCatalog();
         events.addOfFailover("log asks for votes");

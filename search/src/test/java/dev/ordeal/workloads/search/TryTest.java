@@ -10,7 +10,6 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.search.guided.ExploredStore;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.sim.Simulation;
 import java.util.List;
@@ -60,7 +59,7 @@ final class TryTest {
             ExitCode result,
             boolean isDoubted,
             boolean hasTested) {
-        RunSpec spec = ExploredStore.spec("etcd", 3);
+        RunSpec spec = Specs.ofRegisters("etcd", 3);
         Outcome empty = Outcome.empty(new Outcome.Cut(Outcome.Cause.FAILED, ""));
         Try done =
                 new Try(

@@ -7,12 +7,14 @@ import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.campaign.ShardFile;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.Tolerance;
 import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
@@ -60,8 +62,8 @@ final class GuidedPlansTest {
 
     @Test
     void aTryIsTheSameWheneverInItsGenerationItIsDrawn() {
-        GuidedPlans oneByOne = search(ExploredStore.spec("etcd", 5), Set.of());
-        GuidedPlans allAtOnce = search(ExploredStore.spec("etcd", 5), Set.of());
+        GuidedPlans oneByOne = search(Specs.ofRegisters("etcd", 5), Set.of());
+        GuidedPlans allAtOnce = search(Specs.ofRegisters("etcd", 5), Set.of());
         Set<String> kinds = new HashSet<>();
         while (oneByOne.tries() < 50) {
             for (Scenario plan :
@@ -84,7 +86,7 @@ final class GuidedPlansTest {
 
     @Test
     void whatTheUserGivesIsNotDrawn() {
-        RunSpec given = ExploredStore.spec("etcd", 3);
+        RunSpec given = Specs.ofRegisters("etcd", 3);
         GuidedPlans search = search(given, EnumSet.allOf(Space.Part.class));
         for (; search.tries() < 30; learn(search)) {
             assertThat(search.plan(search.tries()).spec())
@@ -116,7 +118,7 @@ final class GuidedPlansTest {
 
     private List<String> borne(String tolerates) throws IOException {
         return Tolerance.faults(
-                        ExploredStore.spec(ExploredStore.in(directory, tolerates).toString(), 1))
+                        Specs.ofRegisters(Specs.describeStore(directory, tolerates).toString(), 1))
                 .stream()
                 .map(Fault::text)
                 .toList();
@@ -138,7 +140,7 @@ final class GuidedPlansTest {
     @Test
     void mistakesInTheDescriptionComeAllAtOnce() throws IOException {
         Path file =
-                ExploredStore.in(
+                Specs.describeStore(
                         directory,
                         "tolerates: {fire: true}",
                         "invariants: {a: {one_value: 'term'}, b: {never_falls: '('}}",
@@ -179,7 +181,7 @@ final class GuidedPlansTest {
                 List.of(),
                 List.of(),
                 null,
-                null,
+                SyscallCounter.Counts.NONE,
                 interrupted);
     }
 
@@ -200,7 +202,7 @@ final class GuidedPlansTest {
                         found,
                         List.of(),
                         null,
-                        null,
+                        SyscallCounter.Counts.NONE,
                         false);
 
         assertThat(

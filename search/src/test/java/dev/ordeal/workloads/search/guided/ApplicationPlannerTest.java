@@ -9,21 +9,19 @@ import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
-import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.application.Calibration;
 import dev.ordeal.workloads.search.application.EpisodeResults;
 import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.application.Site;
 import dev.ordeal.workloads.session.ExitCode;
-import dev.ordeal.workloads.workload.DescribedWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -60,22 +58,7 @@ final class ApplicationPlannerTest {
                         tolerates: %s
                         """
                                 .formatted(tolerates));
-        RunSpec calm =
-                new RunSpec(
-                        new DescribedWorkload(OwnLoad.OPERATIONS, null, 1),
-                        file.toString(),
-                        List.of(),
-                        Duration.ofSeconds(5),
-                        1,
-                        5,
-                        10,
-                        40,
-                        2,
-                        Duration.ofSeconds(1),
-                        RunSpec.ClusterKind.VIRTUAL,
-                        null,
-                        true,
-                        false);
+        RunSpec calm = Specs.ofOperations(file, 5);
         return new Space(
                 calm.with(Space.defaultFaults(calm)), RunRules.DEFAULT, fixed, null, null, null);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.coverage.Corpus;
 import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.experiment.EarlierSearches;
@@ -39,7 +40,7 @@ final class JournalTest {
     @TempDir private Path directory;
 
     private RunSpec spec() {
-        return ExploredStore.spec(directory.resolve("ordeal.yaml").toString(), 1);
+        return Specs.ofRegisters(directory.resolve("ordeal.yaml").toString(), 1);
     }
 
     private Space space() {
@@ -56,7 +57,7 @@ final class JournalTest {
 
     @BeforeEach
     void describeTheStore() throws IOException {
-        ExploredStore.in(directory);
+        Specs.describeStore(directory);
     }
 
     @Test
@@ -91,7 +92,7 @@ final class JournalTest {
 
     @Test
     void aFindingOfVersion1IsIdentifiedByItsRecord() {
-        Path project = Path.of("src/test/resources/released/365a9e97/programs");
+        Path project = Path.of("../lab/src/test/resources/released/365a9e97/programs");
         String system = project.resolve("store/ordeal.yaml").toString();
         String run = "moved/runs/20261230-225943-my-store-register-partition";
         Discovery finding = new Discovery(1, "", "", run, 0, false, null, null, false);
@@ -140,7 +141,7 @@ final class JournalTest {
         assertThat(CorpusFile.load(file, next, space())).endsWith("1 plan");
         assertThat(next.rarestPlans(9)).isEqualTo(corpus.rarestPlans(9));
 
-        ExploredStore.in(directory, "tolerates: {kill: false}");
+        Specs.describeStore(directory, "tolerates: {kill: false}");
         assertThat(CorpusFile.load(file, new Corpus(), space()))
                 .endsWith("the description has changed");
     }

@@ -10,6 +10,7 @@ import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.Tolerance;
 import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.application.StartCost;
@@ -29,7 +30,7 @@ final class RoundPlannerTest {
     private static final StartCost EXPENSIVE = new StartCost(13_000, 2_000, List.of());
 
     private static List<Scenario> tries(int count, @Nullable StartCost cost, Space.Part... fixed) {
-        RunSpec calm = ExploredStore.spec("etcd", 3);
+        RunSpec calm = Specs.ofRegisters("etcd", 3);
         GuidedPlans search =
                 new GuidedPlans(
                         new Space(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.Tolerance;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ final class ApplicationFaultsTest {
                 client: [client]
                 claims: {register: linearizable}
                 """;
-        return ExploredStore.spec(
+        return Specs.ofRegisters(
                 Files.writeString(directory.resolve("ordeal.yaml"), description + tolerates)
                         .toString(),
                 2);

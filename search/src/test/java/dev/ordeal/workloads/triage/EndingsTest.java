@@ -8,7 +8,7 @@ import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.search.guided.ExploredStore;
+import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.sim.Simulation;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class EndingsTest {
     @Test
     void theLastRoundWithStrikesMovesToTheBeginningWithItsSpeeds() {
-        RunSpec spec = ExploredStore.spec("etcd", 3).withTime(Duration.ofSeconds(9));
+        RunSpec spec = Specs.ofRegisters("etcd", 3).withTime(Duration.ofSeconds(9));
         Scenario oneRound =
                 Scenario.of(spec, Simulation.calm(spec))
                         .withTiming(Timing.CALM)

@@ -22,7 +22,7 @@ import dev.ordeal.results.night.Signature;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.regression.RegressionFile;
-import dev.ordeal.workloads.search.guided.ExploredStore;
+import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.sim.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ final class BugIdTest {
     @TempDir private Path directory;
 
     private static Scenario plan(String... faults) {
-        RunSpec spec = ExploredStore.spec("etcd", 3);
+        RunSpec spec = Specs.ofRegisters("etcd", 3);
         return Scenario.of(spec, Simulation.calm(spec))
                 .withTiming(Timing.CALM)
                 .withStrikes(
@@ -114,8 +114,8 @@ final class BugIdTest {
 
     @Test
     void aDescriptionMayMove() throws IOException {
-        Path here = ExploredStore.in(directory);
-        Path there = ExploredStore.in(Files.createDirectory(directory.resolve("moved")));
+        Path here = Specs.describeStore(directory);
+        Path there = Specs.describeStore(Files.createDirectory(directory.resolve("moved")));
 
         assertThat(violation("stale read", plan().of(here.toString())).bug())
                 .isEqualTo(violation("stale read", plan().of(there.toString())).bug());
@@ -246,7 +246,7 @@ final class BugIdTest {
     }
 
     private static Violation inShop(String... faults) {
-        Path kept = Path.of("src/test/resources/released/d66cbbef/programs/forgetful.json");
+        Path kept = Path.of("../lab/src/test/resources/released/d66cbbef/programs/forgetful.json");
         return violation(
                 "lost write",
                 RegressionFile.read(kept).plan().withStrikes(plan(faults).plan().strikes()));

@@ -6,11 +6,10 @@ import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.checker.serial.SerialHistory;
 import dev.ordeal.checker.serial.Variant;
-import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.guided.Space;
-import dev.ordeal.workloads.workload.DescribedWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,21 +67,8 @@ public final class ModelService {
                                 .map("  %1$s: {http: \"POST /{key}/%1$s\"}\n"::formatted)
                                 .collect(Collectors.joining());
         RunSpec calm =
-                new RunSpec(
-                        new DescribedWorkload(OwnLoad.OPERATIONS, null, 1),
-                        Files.writeString(directory.resolve("ordeal.yaml"), description).toString(),
-                        List.of(),
-                        Duration.ofSeconds(5),
-                        1,
-                        2,
-                        10,
-                        40,
-                        2,
-                        Duration.ofSeconds(1),
-                        RunSpec.ClusterKind.VIRTUAL,
-                        null,
-                        true,
-                        false);
+                Specs.ofOperations(
+                        Files.writeString(directory.resolve("ordeal.yaml"), description), 2);
         return calm.with(Space.defaultFaults(calm));
     }
 

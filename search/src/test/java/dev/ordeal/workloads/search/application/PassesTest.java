@@ -2,22 +2,20 @@ package dev.ordeal.workloads.search.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.virtual.protocol.Access;
 import dev.ordeal.virtual.protocol.CallEffect;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.search.Rng;
+import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.application.Passes.Turn;
 import dev.ordeal.workloads.search.experiment.EarlierSearches;
 import dev.ordeal.workloads.search.experiment.ExperimentList;
 import dev.ordeal.workloads.search.experiment.ListedExperiment;
 import dev.ordeal.workloads.search.guided.Space;
 import dev.ordeal.workloads.search.trace.Role;
-import dev.ordeal.workloads.workload.DescribedWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -83,23 +81,7 @@ final class PassesTest {
                           buy: {http: "POST /{key}/{value}"}
                           export: {http: "POST /exports/{key}"}
                         """);
-        Duration second = Duration.ofSeconds(1);
-        RunSpec spec =
-                new RunSpec(
-                        new DescribedWorkload(OwnLoad.OPERATIONS, null, 1),
-                        file.toString(),
-                        List.of(),
-                        second,
-                        1,
-                        2,
-                        3,
-                        1,
-                        1,
-                        second,
-                        RunSpec.ClusterKind.VIRTUAL,
-                        null,
-                        true,
-                        false);
+        RunSpec spec = Specs.ofOperations(file, 2);
         Profile profile =
                 new Profile(
                         points,
