@@ -123,9 +123,12 @@ public final class BurstPlan {
 
     /// Sends many operations to one key, mostly one at a time.
     void addHistory(int key, int operations, boolean hasAllKinds) {
-        List<String> kinds = new ArrayList<>(load.kinds());
-        Collections.shuffle(kinds, rng.random());
-        List<String> chosen = hasAllKinds ? kinds : kinds.subList(0, Math.ceilDiv(kinds.size(), 2));
+        List<String> writers = new ArrayList<>(calibration.writingOperations());
+        Collections.shuffle(writers, rng.random());
+        List<String> chosen =
+                hasAllKinds || writers.isEmpty()
+                        ? load.kinds()
+                        : writers.subList(0, Math.ceilDiv(writers.size(), 2));
         load.keepPassedOver();
         addReads(
                 burst(

@@ -199,6 +199,15 @@ public record Calibration(
                 15 * operationNanosAt(timing) + rng.logBetween(SECOND, 8 * SECOND));
     }
 
+    /// The kinds that were the first to cause a call that may write, or a change of a file.
+    List<String> writingOperations() {
+        return causes.stream()
+                .filter(cause -> !cause.onlyReads && cause.site.kind() != Site.Kind.ANSWER)
+                .map(Cause::operation)
+                .distinct()
+                .toList();
+    }
+
     boolean onlyReads(Site site) {
         return causes.stream().anyMatch(cause -> cause.onlyReads && cause.site.equals(site));
     }

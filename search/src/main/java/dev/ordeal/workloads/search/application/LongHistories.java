@@ -36,7 +36,7 @@ public final class LongHistories {
 
     /// One try.
     ///
-    /// @param hasAllKinds false if its first history has only some kinds of operations, since one kind may undo what another builds up
+    /// @param hasAllKinds false if its first history has only some of the kinds that write, since one kind may undo what another builds up
     /// @param afterHistory these strike on the first key, one after the other
     /// @param withinHistory each of these waits for its event while another key gets its history, since the event may come only once
     public record Turn(
@@ -80,6 +80,7 @@ public final class LongHistories {
 
     public Turn takeTurn(Rng rng) {
         int turn = turns++;
+        int factor = Math.min(MAX_FACTOR, 1 + turn / 3);
         List<Combination> open =
                 grid.combinations().stream()
                         .filter(cell ->
@@ -92,15 +93,11 @@ public final class LongHistories {
                                         .thenComparingInt(
                                                 cell -> AT_LATE_EVENTS.indexOf(cell.column())))
                         .toList();
-        List<Combination> late = open.stream().limit(KEYS_WITH_LATE_EVENTS).toList();
+        List<Combination> late = open.stream().limit(KEYS_WITH_LATE_EVENTS / factor).toList();
         plannedLate.addAll(late);
         if (late.equals(open)) {
             plannedLate.clear();
         }
-        return new Turn(
-                OPERATIONS * Math.min(MAX_FACTOR, 1 + turn / 3),
-                turn % 2 == 0,
-                grid.takeSomeOfEachKind(rng),
-                late);
+        return new Turn(OPERATIONS * factor, turn % 2 == 0, grid.takeSomeOfEachKind(rng), late);
     }
 }

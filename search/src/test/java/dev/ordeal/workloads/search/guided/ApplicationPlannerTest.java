@@ -13,6 +13,7 @@ import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.application.Calibration;
 import dev.ordeal.workloads.search.application.EpisodeResults;
@@ -218,6 +219,30 @@ final class ApplicationPlannerTest {
                 .map(strike -> strike.fault().text())
                 .distinct()
                 .toList();
+    }
+
+    @Test
+    void besideEpisodesEverySecondCrowdHasALongHistoryOnOneKeyBeforeItsFaults() throws IOException {
+        tolerates = "{}";
+        Space space = space(Set.of());
+        Crowds crowds = new Crowds(space, new Swarm(space));
+        SITES.forEach(site -> crowds.grid.add(site, false));
+        for (int index = 0; index < 6; index++) {
+            Crowds.Crowd crowd = crowds.besideEpisodes(Rng.of(1, index));
+            if (index % 2 == 1) {
+                Scenario plan = crowds.draw(crowd, index).orElseThrow().whole();
+
+                assertThat(plan.plan().arrivals())
+                        .filteredOn(
+                                arrival -> arrival.atNanos() < plan.strikes().getFirst().atNanos())
+                        .hasSizeGreaterThan(200)
+                        .map(arrival -> arrival.operation().key())
+                        .containsOnly("k1");
+                assertThat(plan.strikes())
+                        .map(strike -> strike.fault().kind())
+                        .contains("hold", "kill", "power");
+            }
+        }
     }
 
     @Test
