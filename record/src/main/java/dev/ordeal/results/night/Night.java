@@ -174,6 +174,10 @@ public record Night(
         public Seen(String id, String title, State state, long runs, String issue) {
             this(id, title, state, runs, issue, id, null);
         }
+
+        public boolean failsJob() {
+            return details != null && details.failsJob;
+        }
     }
 
     /// What was known about a violation at the end of this night.

@@ -1,111 +1,185 @@
 package dev.ordeal.results.night;
 
 import dev.ordeal.results.night.Night.Campaign;
+import dev.ordeal.results.night.Night.Details;
 import dev.ordeal.results.night.Night.Seen;
-import dev.ordeal.results.night.Night.State;
+import dev.ordeal.results.report.Markdown;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The summary of a night in Markdown, as build servers show it: the campaigns, the violations, and the story of the first new one
-/// with the command that repeats it.
+/// The summary of a night in Markdown, as build servers show it: the violations, the campaigns, and the story of each group that fails
+/// the job, with the command that repeats it.
 public final class NightSummary {
     /// GitHub shows at most a mebibyte for each step, and a reader less.
     private static final int MAX_LENGTH = 60_000;
 
     private static final int MAX_SIGNATURES = 50;
+    private static final int MAX_STORIES = 5;
 
-    private NightSummary() {}
+    private final Night night;
+    private final Signatures memory;
+    private final UnaryOperator<String> link;
+    private final List<String> lines = new ArrayList<>();
 
-    /// The whole summary.
-    ///
-    /// @param signatures the memory after this night
-    public static String markdown(Night night, Signatures signatures) {
-        List<String> lines = new ArrayList<>();
-        lines.add("## %s, nightly run of %s\n".formatted(night.suite(), night.night()));
-        lines.add("**%s**\n".formatted(cell(night.sentence())));
-        night.warnings().forEach(warning -> lines.add("- " + cell(warning)));
-        lines.add("\n| campaign | runs | valid | violated | undecided | failed | time |");
-        lines.add("|---|---:|---:|---:|---:|---:|---:|");
-        for (Campaign it : night.campaigns()) {
-            String counts =
-                    Stream.of(it.runs(), it.valid(), it.violated(), it.undecided(), it.failed())
-                            .map(count -> String.format(Locale.ROOT, "%,d", count))
-                            .collect(Collectors.joining(" | "));
-            long seconds = Math.round(it.seconds());
-            lines.add("| %s | %s | %s s |".formatted(cell(it.name()), counts, seconds));
-        }
-        if (!night.signatures().isEmpty()) {
-            violations(night, signatures, lines);
-        }
-        night.signatures().stream()
-                .filter(seen -> seen.state() == State.NEW)
-                .findFirst()
-                .flatMap(seen -> signatures.find(seen.id()))
-                .ifPresent(first -> lines.addAll(story(first)));
-        String text = String.join("\n", lines) + "\n";
-        boolean fits = text.length() <= MAX_LENGTH;
-        return fits ? text : text.substring(0, MAX_LENGTH) + "\n…\n(the rest is in nightly.json)\n";
+    /// @param link makes Markdown of a path in the results directory
+    private NightSummary(Night night, Signatures memory, UnaryOperator<String> link) {
+        this.night = night;
+        this.memory = memory;
+        this.link = link;
     }
 
-    private static void violations(Night night, Signatures signatures, List<String> lines) {
-        lines.add("\n| violation | bug id | | runs tonight | first seen | issue |");
-        lines.add("|---|---|---|---:|---|---|");
+    /// The summary for the directory of the night.
+    ///
+    /// @param memory after this night
+    public static String markdown(Night night, Signatures memory) {
+        return new NightSummary(
+                        night,
+                        memory,
+                        path -> "[%s](<../../%s>)".formatted(Markdown.text(path), path))
+                .text();
+    }
+
+    /// The summary for the page of a CI job, from which files can only be reached by downloading its artifact.
+    public static String forJob(Night night, Signatures memory, String artifactUrl) {
+        String artifact =
+                artifactUrl.isEmpty()
+                        ? "the artifact"
+                        : "[the artifact](%s)".formatted(artifactUrl);
+        return new NightSummary(night, memory, path -> Markdown.code(path) + " in " + artifact)
+                .text();
+    }
+
+    private String text() {
+        lines.add(
+                "## %s, nightly run of %s\n"
+                        .formatted(Markdown.text(night.suite()), night.night()));
+        lines.add("**%s**\n".formatted(Markdown.text(night.sentence())));
+        lines.add(
+                "The page of this night: "
+                        + link.apply("nights/" + night.night() + "/index.html")
+                        + "\n");
+        night.warnings().forEach(warning -> lines.add("- " + Markdown.text(warning)));
+        if (!night.signatures().isEmpty()) {
+            violations();
+        }
+        campaigns();
+        night.groups().stream()
+                .map(List::getFirst)
+                .filter(Seen::failsJob)
+                .limit(MAX_STORIES)
+                .forEach(this::story);
+        night.campaigns().forEach(this::remarks);
+        String text = String.join("\n", lines) + "\n";
+        return text.length() <= MAX_LENGTH
+                ? text
+                : text.substring(0, MAX_LENGTH) + "\n…\n(the rest is in nightly.json)\n";
+    }
+
+    private void violations() {
+        lines.add("\n| violation | bug id | | runs tonight | since | issue | report |");
+        lines.add("|---|---|---|---:|---|---|---|");
         for (Seen seen : night.signatures().stream().limit(MAX_SIGNATURES).toList()) {
-            Optional<Sightings> known = signatures.find(seen.id());
-            String title = cell(seen.title() + known.map(it -> symptoms(it)).orElse(""));
-            title +=
-                    known.map(it -> it.smallest().report())
-                            .map(" ([report](<../../%s>))"::formatted)
-                            .orElse("");
-            String state = seen.state().name().toLowerCase(Locale.ROOT);
-            String first = known.map(it -> sight(it.count().first())).orElse("");
-            String issue = cell(seen.issue());
+            Details details = seen.details();
+            row(
+                    Stream.of(
+                            (seen.group().equals(seen.id()) ? "" : "↳ ")
+                                    + Markdown.text(seen.title()),
+                            Markdown.code(seen.id()),
+                            seen.state().name().toLowerCase(Locale.ROOT),
+                            count(seen.runs()),
+                            details == null ? "" : sight(details.since()),
+                            seen.issue().matches("https?://[^\\s<>]+")
+                                    ? "<" + seen.issue() + ">"
+                                    : Markdown.text(seen.issue()),
+                            details == null || details.report() == null
+                                    ? ""
+                                    : link.apply(details.report())));
+        }
+        if (night.groups().size() < night.signatures().size()) {
             lines.add(
-                    String.format(
-                            Locale.ROOT,
-                            "| %s | `%s` | %s | %,d | %s | %s |",
-                            title,
-                            seen.id(),
-                            state,
-                            seen.runs(),
-                            first,
-                            issue));
+                    "\n↳ marks a violation whose runs have a symptom in common with those above it, so it may be the same bug.");
         }
         if (night.signatures().size() > MAX_SIGNATURES) {
-            lines.add(
-                    String.format(
-                            Locale.ROOT, "\n%,d violations in all", night.signatures().size()));
+            lines.add("\n" + count(night.signatures().size()) + " violations in all");
         }
     }
 
-    /// What the runs showed, if that is more than the title says.
-    private static String symptoms(Sightings it) {
-        String own = it.signature().violation();
-        List<String> others = it.violations().stream().filter(one -> !one.equals(own)).toList();
-        boolean more = own.equals(it.signature().check()) && !others.isEmpty();
-        return more ? " (" + String.join(", ", others) + ")" : "";
+    private void campaigns() {
+        lines.add(
+                "\n| campaign | runs | repeated from earlier nights | valid | violated | undecided | failed | time |");
+        lines.add("|---|---:|---:|---:|---:|---:|---:|---:|");
+        for (Campaign campaign : night.campaigns()) {
+            row(
+                    Stream.of(
+                            Markdown.text(campaign.name()),
+                            count(campaign.runs()),
+                            count(campaign.tested().repeated()),
+                            count(campaign.valid()),
+                            count(campaign.violated()),
+                            count(campaign.undecided()),
+                            count(campaign.failed()),
+                            Math.round(campaign.seconds()) + " s"));
+        }
+    }
+
+    private void story(Seen seen) {
+        Details details = Objects.requireNonNull(seen.details());
+        lines.add("\n### " + Markdown.text(seen.title()) + "\n");
+        lines.add(Markdown.text(details.sentence()) + "\n");
+        String before =
+                details.lastWithout() == null ? "" : ", but not on " + sight(details.lastWithout());
+        lines.add("Seen since %s%s. To repeat it:\n".formatted(sight(details.since()), before));
+        lines.add(Markdown.block("", List.of(details.command())));
+        Sightings.Smallest smallest = memory.find(seen.id()).orElseThrow().smallest();
+        if (!smallest.story().isEmpty()) {
+            lines.add(
+                    "\nThe smallest run of `%s` (%s):\n"
+                            .formatted(seen.id(), Markdown.text(smallest.repeats())));
+            lines.add(
+                    Markdown.block(
+                            "",
+                            Stream.concat(
+                                            smallest.story().stream(),
+                                            Stream.of("", smallest.command()))
+                                    .toList()));
+        }
+    }
+
+    private void remarks(Campaign campaign) {
+        Night.Tested tested = campaign.tested();
+        if (!tested.undecided().isEmpty() || !tested.notes().isEmpty()) {
+            lines.add("\n### The campaign " + Markdown.text(campaign.name()) + "\n");
+        }
+        tested.undecided()
+                .forEach(run ->
+                        lines.add(
+                                "- No verdict for %s: %s"
+                                        .formatted(
+                                                Markdown.code(run.command()),
+                                                Markdown.text(run.reason()))));
+        if (!tested.notes().isEmpty()) {
+            lines.add("\n" + Markdown.block("", tested.notes()));
+        }
+    }
+
+    /// A bar ends a cell even inside code.
+    private void row(Stream<String> cells) {
+        lines.add(
+                cells.map(cell -> cell.replaceAll("(?<!\\\\)\\|", "\\\\|"))
+                        .collect(Collectors.joining(" | ", "| ", " |")));
+    }
+
+    private static String count(long number) {
+        return String.format(Locale.ROOT, "%,d", number);
     }
 
     private static String sight(Sightings.Sight sight) {
-        return sight.night() + (sight.revision().isEmpty() ? "" : " (" + sight.revision() + ")");
-    }
-
-    private static List<String> story(Sightings it) {
-        List<String> lines =
-                new ArrayList<>(List.of("", "### " + cell(it.signature().title()), "", "```"));
-        Sightings.Smallest run = it.smallest();
-        run.story().forEach(line -> lines.add(line.replace("```", "'''")));
-        String repeated = run.repeats().isEmpty() ? "" : "Repeated: " + run.repeats() + ".";
-        lines.addAll(List.of("```", "", repeated, "", "```", run.command(), "```"));
-        return lines;
-    }
-
-    /// Text that cannot end a cell or a line of a table.
-    private static String cell(String text) {
-        return text.replace("|", "\\|").replaceAll("\\s*\\R\\s*", " ").replace("<", "&lt;");
+        return sight.night()
+                + (sight.revision().isEmpty() ? "" : " (" + Markdown.text(sight.revision()) + ")");
     }
 }

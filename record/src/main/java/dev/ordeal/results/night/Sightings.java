@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param campaign the campaign that found it last
 /// @param sentence the verdict of the first run
-/// @param seeds the seeds of the last runs that showed it, at most [#MAX_SEEDS]; the next night tests them first
+/// @param seeds the seeds of the last runs that showed it, at most [#MAX_SEEDS]; later nights repeat the last one
 /// @param violations all violations in its runs, as [Signature#violation] names them, also of those that have another signature
 /// if they are alone
 public record Sightings(
@@ -22,11 +23,14 @@ public record Sightings(
         @JsonUnwrapped Count count,
         @JsonUnwrapped Smallest smallest,
         List<Long> seeds,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> violations) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> violations,
+        Trail trail) {
+
     public static final int MAX_SEEDS = 5;
 
     public Sightings {
         violations = List.copyOf(violations);
+        trail = Objects.requireNonNullElse(trail, Trail.UNKNOWN);
         seeds = List.copyOf(seeds.subList(Math.max(0, seeds.size() - MAX_SEEDS), seeds.size()));
     }
 
@@ -84,37 +88,72 @@ public record Sightings(
                 new Count(sight, sight, 1, 1, 0, false),
                 new Smallest(null, "", List.of(), command, null),
                 seeds,
-                violations);
+                violations,
+                Trail.UNKNOWN);
     }
 
+    /// It says which faults the bug needs only if shrinking has tested that.
     public String title() {
-        return signature.title();
+        return trail.triaged() ? signature.title() : signature.titleWithoutFaults();
     }
 
-    public Sightings as(Signature other) {
-        return new Sightings(other, campaign, sentence, count, smallest, seeds, violations);
+    /// The night that first saw it, or that saw it return.
+    public Sight since() {
+        return Objects.requireNonNullElse(trail.since(), count.first());
+    }
+
+    /// The names of its recorded runs, the most valuable first: the smallest, the first, and then the others from the latest.
+    public List<String> recordsByValue() {
+
+        return Stream.of(
+                        recordsOfSmallest(),
+                        trail.records().stream().limit(1),
+                        trail.records().reversed().stream())
+                .flatMap(names -> names)
+                .distinct()
+                .toList();
+    }
+
+    /// The names of the runs that hold its smallest plan, and the report of that.
+    public Stream<String> recordsOfSmallest() {
+        return Stream.of(smallest.report(), smallest.plan())
+                .filter(Objects::nonNull)
+                .filter(file -> file.startsWith("runs/"))
+                .map(file -> file.split("/", 3)[1]);
+    }
+
+    public Sightings with(Trail other) {
+        return new Sightings(
+                signature, campaign, sentence, count, smallest, seeds, violations, other);
     }
 
     public Sightings shownBy(Smallest run) {
-        return new Sightings(signature, campaign, sentence, count, run, seeds, violations);
+        return new Sightings(signature, campaign, sentence, count, run, seeds, violations, trail);
     }
 
     /// These runs and later ones. Those have a plan only if it has replaced the stored one.
     public Sightings and(Sightings later) {
         Sightings shown = smallest.plan() == null || later.smallest.plan() != null ? later : this;
+        // A seed gives another run in another campaign.
+        Stream<Long> earlierSeeds =
+                seeds.stream()
+                        .filter(seed ->
+                                campaign.equals(later.campaign) && !later.seeds.contains(seed));
         return new Sightings(
                 signature,
                 later.campaign,
                 shown.sentence,
                 count.and(later.count),
                 shown.smallest,
-                Stream.concat(seeds.stream(), later.seeds.stream()).distinct().toList(),
-                Stream.concat(violations.stream(), later.violations.stream()).distinct().toList());
+                Stream.concat(earlierSeeds, later.seeds.stream()).toList(),
+                Stream.concat(violations.stream(), later.violations.stream()).distinct().toList(),
+                trail.and(later.trail));
     }
 
     /// The same after a night that tested the campaign and did not see the signature.
     public Sightings missedAgain(boolean isGone) {
         Count missed = count.missedAgain(isGone);
-        return new Sightings(signature, campaign, sentence, missed, smallest, seeds, violations);
+        return new Sightings(
+                signature, campaign, sentence, missed, smallest, seeds, violations, trail);
     }
 }

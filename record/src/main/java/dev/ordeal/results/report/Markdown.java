@@ -1,5 +1,6 @@
 package dev.ordeal.results.report;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Printable;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -7,7 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Writes recorded text into Markdown so that it stays text: it makes no link, image, mention or HTML.
-final class Markdown {
+@Internal
+public final class Markdown {
     private static final Pattern BACKTICKS = Pattern.compile("`+");
     private static final Pattern SPECIAL = Pattern.compile("[\\\\`*_\\[\\]<>|~&$!]");
 
@@ -16,7 +18,7 @@ final class Markdown {
 
     private Markdown() {}
 
-    static String text(String text) {
+    public static String text(String text) {
         StringBuilder written = new StringBuilder();
         for (String word : Printable.line(text).split(" ", -1)) {
             written.append(
@@ -44,13 +46,13 @@ final class Markdown {
         return written.toString();
     }
 
-    static String code(String text) {
+    public static String code(String text) {
         String fence = fence(text, 1);
         String space = fence.length() > 1 ? " " : "";
         return text.isBlank() ? "" : fence + space + Printable.line(text) + space + fence;
     }
 
-    static String block(String language, List<String> lines) {
+    public static String block(String language, List<String> lines) {
         String content = lines.stream().map(Printable::line).collect(Collectors.joining("\n"));
         String fence = fence(content, 3);
         return fence + language + "\n" + content + "\n" + fence;

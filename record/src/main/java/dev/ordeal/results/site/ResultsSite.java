@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.page.RawFiles;
@@ -29,7 +30,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -112,14 +112,22 @@ public record ResultsSite(Path results) {
         } catch (IOException none) {
             // There is no latest run.
         }
-        for (Sightings signature : Signatures.read(results).all()) {
-            Stream.of(signature.smallest().plan(), signature.smallest().report())
-                    .filter(Objects::nonNull)
-                    .filter(file -> file.startsWith("runs/"))
-                    .forEach(file -> needed.add(file.split("/", 3)[1]));
+        Set<String> ofNights = new HashSet<>();
+        for (Sightings bug : Signatures.read(results).all()) {
+            retention.neededBy(bug).forEach(needed::add);
+            ofNights.addAll(bug.trail().records());
+        }
+        if (retention.perBug() > 0) {
+            // A bug remembers only its latest runs.
+            Night.latest(results, 1)
+                    .forEach(night ->
+                            night.campaigns()
+                                    .forEach(campaign ->
+                                            ofNights.addAll(campaign.tested().records())));
         }
         OffsetDateTime now = OffsetDateTime.now(ZoneId.systemDefault());
-        return retention.deleted(all, needed, now, it -> Folders.size(directory(it.name()).path()));
+        return retention.deleted(
+                all, needed, ofNights, now, it -> Folders.size(directory(it.name()).path()));
     }
 
     public void delete(List<Run> runs) {

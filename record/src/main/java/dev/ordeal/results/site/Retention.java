@@ -1,37 +1,69 @@
 package dev.ordeal.results.site;
 
+import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.report.RunSummary;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /// Decides which runs are deleted to save space. Each limit applies by itself.
 ///
 /// @param age how old a kept run may be
 /// @param bytes how large all kept runs may be together
-public record Retention(int runs, Duration age, long bytes, boolean violated) {
+/// @param violated whether the limits also apply to runs with a violation
+/// @param perBug how many runs are kept of each bug that nights have found, whatever the limits say; 0: no such rule
+public record Retention(int runs, Duration age, long bytes, boolean violated, int perBug) {
     public static final Retention ALL =
             new Retention(Integer.MAX_VALUE, Duration.ofDays(1_000_000), Long.MAX_VALUE, false);
 
     /// An unfinished run that began earlier was certainly killed.
     private static final Duration LONGEST_RUN = Duration.ofDays(1);
 
+    public Retention(int runs, Duration age, long bytes, boolean violated) {
+        this(runs, age, bytes, violated, 0);
+    }
+
+    /// The runs of a bug that must be kept.
+    Stream<String> neededBy(Sightings bug) {
+        return perBug > 0 ? bug.recordsByValue().stream().limit(perBug) : bug.recordsOfSmallest();
+    }
+
     /// @param all the latest first
     /// @param needed the names of runs that must be kept
+    /// @param ofNights the names of runs that nights have made
     /// @param size of a run in bytes; called only if the size is limited
     List<Run> deleted(
-            List<Run> all, Set<String> needed, OffsetDateTime now, ToLongFunction<Run> size) {
+            List<Run> all,
+            Set<String> needed,
+            Set<String> ofNights,
+            OffsetDateTime now,
+            ToLongFunction<Run> size) {
+        Predicate<Run> mustStay = run -> needed.contains(run.name()) || isProtected(run, now);
+        // For the limits to hold, the runs that must stay have to be counted first.
+        List<Run> ordered =
+                perBug == 0
+                        ? all
+                        : all.stream()
+                                .sorted(Comparator.comparing(run -> !mustStay.test(run)))
+                                .toList();
         List<Run> deleted = new ArrayList<>();
         int kept = 0;
         long keptBytes = 0;
-        for (Run run : all) {
+        for (Run run : ordered) {
             long itsBytes = bytes == Long.MAX_VALUE ? 0 : size.applyAsLong(run);
             boolean over = kept >= runs || keptBytes + itsBytes > bytes || isOlder(run, now, age);
-            if (over && !needed.contains(run.name()) && !isProtected(run, now)) {
+            boolean isSurplus =
+                    perBug > 0
+                            && ofNights.contains(run.name())
+                            && run.summary().verdict().equals("violated");
+            if ((over || isSurplus) && !mustStay.test(run)) {
                 deleted.add(run);
             } else {
                 kept++;

@@ -39,7 +39,8 @@ final class NightFilesTest {
                                 "./ordeal replay x",
                                 "runs/x/report.html"),
                         List.of(17L),
-                        List.of("linearizable: stale read", "commit: digests agree"));
+                        List.of("linearizable: stale read", "commit: digests agree"),
+                        Trail.of(true, List.of("x")).repeated("2026-03-02", true));
         Signatures written = new Signatures("2026-03-02", List.of(sightings));
         assertThat(Signatures.read(results).all()).isEmpty();
         written.write(results);
@@ -71,6 +72,10 @@ final class NightFilesTest {
         second.write(results);
         first.write(results);
         assertThat(Night.all(results)).containsExactly(first, second);
+        night("2026-03-01-10", "2026-03-01T22:00:00Z").write(results);
+        assertThat(Night.latest(results, 2))
+                .extracting(Night::night)
+                .containsExactly("2026-03-01-2", "2026-03-01-10");
         assertThat(Night.read(results, "2026-03-02")).isEmpty();
     }
 

@@ -31,7 +31,9 @@ final class RetentionTest {
     }
 
     private static List<String> deleted(Retention retention, String... needed) {
-        return retention.deleted(RUNS, Set.of(needed), NOW, run -> 10).stream()
+        return retention
+                .deleted(RUNS, Set.of(needed), Set.of("violated", "today"), NOW, run -> 10)
+                .stream()
                 .map(Run::name)
                 .toList();
     }
@@ -54,6 +56,14 @@ final class RetentionTest {
     void theLatestFitIntoTheSize() {
         assertThat(deleted(new Retention(99, Retention.ALL.age(), 40, false)))
                 .containsExactly("old", "no-time");
+    }
+
+    @Test
+    void perBugDeletesTheOtherViolatedRunsAndCountsTheKeptOnesFirst() {
+        assertThat(deleted(new Retention(99, Retention.ALL.age(), Long.MAX_VALUE, true, 3)))
+                .containsExactly("violated");
+        assertThat(deleted(new Retention(99, Retention.ALL.age(), 30, true, 3), "violated", "old"))
+                .containsExactly("today", "killed", "no-time");
     }
 
     @Test

@@ -3,57 +3,86 @@ package dev.ordeal.workloads.cli.night;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Sightings;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/// Decides what it means that a night did not see a violation. Runs on real nodes show a fault only now and then, so it can be luck.
+/// Decides what it means that a night did not see a violation. Runs on real nodes show a bug only now and then, so it can be luck.
+///
+/// @param earlier the last nights of the suite, from the first to the last
 record Absences(List<Night> earlier, Night tonight) {
-    /// The greatest probability that a fault is still there, and all runs since its last sight were valid by chance.
+    /// The greatest probability that a bug is still there, and all runs since it was last seen missed it by chance.
     private static final double LUCK = 0.05;
 
     Absences {
         earlier = List.copyOf(earlier);
     }
 
-    /// Whether the night tested for the violation at all. On real nodes, only a campaign that was valid throughout did.
+    /// Whether the night tested for the violation at all.
     boolean tested(Sightings missed) {
-        Night.Campaign it = campaign(tonight, missed).orElse(null);
-        if (it == null || it.runs() == it.failed() || it.hasDoubts()) {
-            return false;
-        }
-        return !it.kind().equals(Campaign.Kind.RUN.key()) || it.valid() == it.runs();
+        return campaign(tonight, missed)
+                .filter(campaign -> decided(campaign) > 0 && !campaign.hasDoubts())
+                .isPresent();
+    }
+
+    /// Whether its seed or plan has yet to pass. A campaign that draws no seeds repeats all of its work every night.
+    boolean awaitsRepetition(Sightings missed) {
+        return !missed.trail().passed()
+                && campaign(tonight, missed)
+                        .filter(campaign -> kindOf(campaign).drawsSeeds())
+                        .isPresent();
     }
 
     /// Whether the violation has been absent for longer than chance explains, and somebody has touched the system since.
     boolean lasts(Sightings missed) {
-        Optional<Night.Campaign> now = campaign(tonight, missed).filter(Absences::onNodes);
-        if (now.isEmpty()) {
+        Night.Campaign now = campaign(tonight, missed).orElseThrow();
+        if (kindOf(now) != Campaign.Kind.RUN && kindOf(now) != Campaign.Kind.EXPLORE) {
             return true;
         }
-        Sightings.Count count = missed.count();
-        if (!tonight.revision().isEmpty() && tonight.revision().equals(count.last().revision())) {
+        Sightings.Sight last = missed.count().last();
+        if (!tonight.revision().isEmpty() && tonight.revision().equals(last.revision())) {
             return false;
         }
-        long before = 0;
-        long valid = now.get().valid();
+        long runsBefore = 0;
+        long hits = 0;
+        long runsSince = decided(now);
         for (Night night : earlier) {
-            long runs = campaign(night, missed).map(Night.Campaign::runs).orElse(0L);
-            if (night.night().compareTo(count.last().night()) > 0) {
-                valid += runs;
-            } else if (night.night().compareTo(count.first().night()) >= 0) {
-                before += runs;
+            long runs = campaign(night, missed).map(Absences::decided).orElse(0L);
+            if (Night.ORDER.compare(night.night(), last.night()) > 0) {
+                runsSince += runs;
+            } else if (Night.ORDER.compare(night.night(), missed.since().night()) >= 0) {
+                runsBefore += runs;
+                hits +=
+                        night.signatures().stream()
+                                .filter(seen -> seen.id().equals(missed.signature().id()))
+                                .mapToLong(Night.Seen::runs)
+                                .sum();
             }
         }
-        double frequency = Math.min(1, (double) count.runs() / Math.max(1, before));
-        return Math.pow(1 - frequency, (double) valid) <= LUCK;
+        double frequency = Math.min(1, (double) Math.max(1, hits) / Math.max(1, runsBefore));
+        return Math.pow(1 - frequency, (double) runsSince) <= LUCK;
     }
 
-    private static boolean onNodes(Night.Campaign campaign) {
-        return List.of(Campaign.Kind.RUN.key(), Campaign.Kind.EXPLORE.key())
-                .contains(campaign.kind());
+    /// The last earlier night in which the campaign of a bug got verdicts; null if there was none.
+    Sightings.@Nullable Sight lastTested(Sightings bug) {
+        return earlier.reversed().stream()
+                .filter(night -> campaign(night, bug).map(Absences::decided).orElse(0L) > 0)
+                .map(night -> new Sightings.Sight(night.night(), night.revision()))
+                .findFirst()
+                .orElse(null);
     }
 
-    private static Optional<Night.Campaign> campaign(Night night, Sightings missed) {
-        String name = missed.campaign();
-        return night.campaigns().stream().filter(it -> it.name().equals(name)).findFirst();
+    private static long decided(Night.Campaign campaign) {
+        return campaign.valid() + campaign.violated();
+    }
+
+    private static Campaign.Kind kindOf(Night.Campaign campaign) {
+        return Campaign.Kind.valueOf(campaign.kind().toUpperCase(Locale.ROOT));
+    }
+
+    private static Optional<Night.Campaign> campaign(Night night, Sightings bug) {
+        return night.campaigns().stream()
+                .filter(campaign -> campaign.name().equals(bug.campaign()))
+                .findFirst();
     }
 }

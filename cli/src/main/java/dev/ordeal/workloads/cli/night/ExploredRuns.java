@@ -37,13 +37,7 @@ record ExploredRuns(
     void search(Turn turn) throws InterruptedException {
         List<List<String>> combinations = turn.campaign().combinations();
         if (turn.finishedRuns() == 0) {
-            ExploreCommand command = Campaign.explore(combinations.getFirst());
-            for (Sightings earlier : violations.remembered(turn.campaign()).toList()) {
-                Optional<Scenario> plan = violations.planOf(earlier.signature());
-                if (plan.isPresent()) {
-                    triage.replay(turn, earlier, command.withRules(plan.get()));
-                }
-            }
+            replayEarlier(turn, Campaign.explore(combinations.getFirst()));
         }
         // The ledger counts searches, so an interrupted night begins one again.
         while (turn.finishedRuns() < combinations.size()) {
@@ -63,6 +57,19 @@ record ExploredRuns(
                                 .formatted(String.join(" ", arguments), Failure.inOneLine(e)));
             }
             turn.finishRun();
+        }
+    }
+
+    private void replayEarlier(Turn turn, ExploreCommand command) throws InterruptedException {
+        long replayed = 0;
+        for (Sightings bug : violations.repetitions().due(turn.campaign())) {
+            Optional<Scenario> plan = violations.earlierPlanOf(bug);
+            if (plan.isPresent()) {
+                triage.replay(turn, bug, command.withRules(plan.get()));
+                if (++replayed == turn.maxReplays() || !turn.hasTimeForReplays()) {
+                    return;
+                }
+            }
         }
     }
 
@@ -105,6 +112,7 @@ record ExploredRuns(
                                 found.violation().sentence(),
                                 typed,
                                 List.of());
+                        violations.addRun(found.signature(), found.violation(), typed, null);
                         triage.keepIfSmaller(found.signature(), found);
                     }
                 };
@@ -112,6 +120,8 @@ record ExploredRuns(
         Space space = command.space(seed);
         Path corpus = command.corpusFile(space, shard, results);
         Path directory = command.journalDirectory(space, results);
+        turn.tested().addCommand(typed);
+        turn.tested().addSearch(directory);
         SearchSummary summary;
         try (Journal journal = Journal.begin(directory, space.base(), shard, corpus)) {
             Exploration exploration =
@@ -128,6 +138,7 @@ record ExploredRuns(
                     SearchShard.of(summary, directory));
         }
         summary.rows().forEach(listener::note);
+        summary.rows().forEach(turn.tested()::addNote);
         summary.results().forEach((result, tries) -> turn.count(result, tries));
         // Triage may have taken the time of a search with findings.
         (summary.count(ExitCode.VIOLATED) > 0

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.cli.night;
 
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Progress;
+import dev.ordeal.results.record.Secrets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -42,6 +43,11 @@ final class Ledger {
         return Optional.ofNullable(counts.get(campaign.name()));
     }
 
+    TestedLog tested(Campaign campaign) {
+        return new TestedLog(
+                counts(campaign).map(Night.Campaign::tested).orElse(Night.Tested.UNKNOWN), results);
+    }
+
     long finishedRuns(Campaign campaign) {
         return finishedRuns.getOrDefault(campaign.name(), 0L);
     }
@@ -60,7 +66,7 @@ final class Ledger {
     }
 
     void warn(String warning) {
-        warnings.add(warning);
+        warnings.add(Secrets.KNOWN.masked(warning));
     }
 
     boolean isSaveDue() {
@@ -96,6 +102,8 @@ final class Ledger {
                 soFar,
                 finishedRuns,
                 List.copyOf(ended),
-                violations.ofTonight());
+                violations.ofTonight(),
+                violations.symptoms(),
+                violations.repetitions().results());
     }
 }

@@ -1,62 +1,102 @@
 package dev.ordeal.workloads.cli.night;
 
-import static java.util.Comparator.reverseOrder;
-
 import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Night.State;
+import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Sightings;
-import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.night.Signatures;
+import dev.ordeal.results.record.Secrets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// The memory after a night, and what is new in it. Pure: the same night gives the same result again.
-record Memory(Signatures signatures, List<Seen> seen, List<String> notes) {
+final class Memory {
+    private final Progress progress;
+    private final Absences absences;
+    private final Suite suite;
+    private final String night;
+    private final Map<String, Sightings> bugs = new LinkedHashMap<>();
+    private final Map<String, BugGroups.News> news = new LinkedHashMap<>();
+    private final List<String> notes = new ArrayList<>();
 
-    /// @param found the violations of the night; a signature of the memory has the id that it has there
-    static Memory after(Signatures before, List<Sightings> found, Absences absences, Suite suite) {
-        String night = absences.tonight().night();
-        Map<String, Sightings> all = new LinkedHashMap<>();
-        before.all().forEach(it -> all.put(it.signature().id(), it));
-        List<Seen> seen = new ArrayList<>();
-        List<String> notes = new ArrayList<>();
-        for (Sightings now : found) {
-            String id = now.signature().id();
-            Optional<Sightings> earlier = before.find(id);
-            all.put(id, earlier.map(it -> it.and(now)).orElse(now));
-            Suite.Known listed = suite.known().get(id);
-            boolean isThere = earlier.filter(it -> !it.count().gone()).isPresent();
-            boolean known = listed == null ? isThere : !Nights.date(night).isAfter(listed.until());
-            seen.add(seen(now, known ? State.KNOWN : State.NEW, now.count().runs(), suite));
-        }
-        for (Sightings it : before.all()) {
-            String id = it.signature().id();
-            boolean isSeen = seen.stream().anyMatch(one -> one.id().equals(id));
-            if (isSeen || it.count().gone() || !absences.tested(it)) {
-                continue;
-            }
-            boolean gone = it.count().missed() + 1 >= suite.goneAfter() && absences.lasts(it);
-            all.put(id, it.missedAgain(gone));
-            if (gone) {
-                seen.add(seen(it, State.GONE, 0, suite));
-            } else {
-                String missing = "%s: %s (%s)".formatted(it.campaign(), id, it.signature().title());
-                notes.add(missing + " did not recur, which does not yet prove that it is gone");
+    Memory(Progress progress, Absences absences, Suite suite) {
+        this.progress = progress;
+        this.absences = absences;
+        this.suite = suite;
+        night = progress.night().night();
+        progress.before().all().forEach(this::remember);
+        progress.repetitions()
+                .forEach((id, passed) ->
+                        bugs.computeIfPresent(
+                                id, (same, bug) -> bug.with(bug.trail().repeated(night, passed))));
+        progress.found().forEach(this::addFound);
+        for (Sightings bug : List.copyOf(bugs.values())) {
+            if (!bug.count().gone() && !news.containsKey(bug.signature().id())) {
+                addMissed(bug);
             }
         }
-        seen.sort(Comparator.comparing(Seen::state).thenComparing(Seen::runs, reverseOrder()));
-        Signatures signatures = new Signatures(night, List.copyOf(all.values()));
-        return new Memory(signatures, List.copyOf(seen), notes);
     }
 
-    private static Seen seen(Sightings it, State state, long runs, Suite suite) {
-        Signature signature = it.signature();
-        Suite.Known known = suite.known().get(signature.id());
-        String issue = known == null ? "" : known.issue();
-        return new Seen(signature.id(), signature.title(), state, runs, issue);
+    Signatures signatures() {
+        return new Signatures(night, List.copyOf(bugs.values()));
+    }
+
+    List<Seen> seen() {
+        return new BugGroups(List.copyOf(news.values()), progress.symptoms(), suite).seen();
+    }
+
+    List<String> notes() {
+        return notes;
+    }
+
+    private void remember(Sightings bug) {
+        bugs.put(bug.signature().id(), bug);
+    }
+
+    private void announce(Sightings bug, State state, long runs) {
+        news.put(bug.signature().id(), new BugGroups.News(bug, state, runs));
+    }
+
+    private void addFound(Sightings tonight) {
+        String id = tonight.signature().id();
+        Sightings earlier = bugs.get(id);
+        Sightings bug = earlier == null ? tonight : earlier.and(tonight);
+        boolean wasOpen = earlier != null && !earlier.count().gone();
+        if (!wasOpen) {
+            bug = bug.with(bug.trail().appeared(tonight.count().first(), absences.lastTested(bug)));
+        }
+        Suite.Known listed = suite.known().get(id);
+        boolean isKnown = listed == null ? wasOpen : !Nights.date(night).isAfter(listed.until());
+        remember(bug);
+        announce(bug, isKnown ? State.KNOWN : State.NEW, tonight.count().runs());
+    }
+
+    private void addMissed(Sightings bug) {
+        String id = bug.signature().id();
+        String subject =
+                "%s: %s (%s)".formatted(bug.campaign(), id, Secrets.KNOWN.masked(bug.title()));
+        boolean isUnproven = absences.awaitsRepetition(bug);
+        if (isUnproven) {
+            notes.add(
+                    subject
+                            + " was not seen, but stays open until a repetition of its seed or plan shows that it is fixed");
+            // A search keeps no seed, and its plan may no longer fit the system.
+            if (suite.failsOn(id, State.KNOWN) && !bug.seeds().isEmpty()) {
+                announce(bug, State.KNOWN, 0);
+            }
+        }
+        if (!absences.tested(bug)) {
+            return;
+        }
+        boolean isGone =
+                !isUnproven && bug.count().missed() + 1 >= suite.goneAfter() && absences.lasts(bug);
+        remember(bug.missedAgain(isGone));
+        if (isGone) {
+            announce(bug, State.GONE, 0);
+        } else if (!isUnproven) {
+            notes.add(subject + " did not recur, which does not yet prove that it is gone");
+        }
     }
 }

@@ -3,16 +3,17 @@ package dev.ordeal.workloads.cli.night;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Progress;
+import dev.ordeal.results.night.Sightings;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.cli.terminal.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 
-/// Gives each campaign of a night its [Turn]. The runs of each have an order: first the plans and the seeds that failed in earlier nights,
-/// then fresh seeds. So the number of finished runs in the [Ledger] says where an interrupted night goes on. Use an instance once, in one
-/// thread.
+/// Gives each campaign of a night its [Turn]. The runs of each have a fixed order, of fresh seeds and of the plans and seeds that failed in
+/// earlier nights. So the number of finished runs in the [Ledger] says where an interrupted night goes on. Use an instance once, in one thread.
 final class NightRun {
     private final Suite suite;
     private final PrintWriter out;
@@ -49,18 +50,29 @@ final class NightRun {
     }
 
     private Night.Campaign carryOut(Campaign campaign) throws IOException, InterruptedException {
-        Turn.SeedOrder seeds =
-                new Turn.SeedOrder(
-                        violations.failedSeeds(campaign), Nights.firstSeed(night, shard));
+        // A campaign of simulations repeats the smallest plan of a bug, and its seed only once that
+        // plan is lost.
+        List<Sightings> withSeeds =
+                violations.repetitions().due(campaign).stream()
+                        .filter(bug ->
+                                campaign.kind() == Campaign.Kind.RUN
+                                        || violations.earlierPlanOf(bug).isEmpty())
+                        .toList();
+        SeedOrder seeds = SeedOrder.of(withSeeds, Nights.firstSeed(night, shard));
         Turn turn = new Turn(campaign, ledger, seeds, budgetSeconds(campaign));
+        List<String> ofEarlierTurns = violations.records();
         switch (campaign.kind()) {
             case SIM -> new SimulatedRuns(violations, triage).search(turn);
             case PLANS -> new StoredPlans(violations, triage, results, out).search(turn);
-            case RUN -> new RecordedRuns(turn, triage, results, out).search();
+            case RUN ->
+                    new RecordedRuns(turn, triage, violations.repetitions(), results, out).search();
             case EXPLORE ->
                     new ExploredRuns(violations, triage, results, night, shard, out).search(turn);
             case SCOREBOARD, BOARD -> boards.search(turn);
         }
+        violations.records().stream()
+                .filter(name -> !ofEarlierTurns.contains(name))
+                .forEach(turn.tested()::addFinding);
         return turn.counts();
     }
 

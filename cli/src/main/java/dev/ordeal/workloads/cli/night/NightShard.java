@@ -108,12 +108,25 @@ record NightShard(Night night, SortedMap<String, JsonNode> searches) {
                                                 first.title(),
                                                 first.state(),
                                                 first.runs() + later.runs(),
-                                                first.issue())));
-        byId.values().forEach(seen -> out.println(Printable.line(line(seen))));
+                                                first.issue(),
+                                                first.group(),
+                                                first.details())));
+        Map<String, List<Night.Seen>> groups = new LinkedHashMap<>();
+        for (Night.Seen seen : byId.values()) {
+            groups.computeIfAbsent(seen.group(), first -> new ArrayList<>()).add(seen);
+        }
+        groups.values().forEach(group -> print(group, out));
     }
 
-    /// A violation in the list at the end of a night.
-    static String line(Night.Seen seen) {
+    /// Prints a group of violations in the list at the end of a night.
+    static void print(List<Night.Seen> group, PrintWriter out) {
+        out.println(Printable.line(line(group.getFirst())));
+        group.stream()
+                .skip(1)
+                .forEach(seen -> out.println("  related: " + Printable.line(line(seen))));
+    }
+
+    private static String line(Night.Seen seen) {
         return String.format(
                 Locale.ROOT,
                 "%-5s %s  %s (%s tonight)%s",

@@ -78,13 +78,16 @@ final class NightTriage {
                 suspects,
                 suspect ->
                         examine(turn, new Violation(suspect, plan, judgement), recorded, command),
-                (suspect, signature) ->
-                        violations.add(
-                                turn.campaign(),
-                                signature,
-                                new Violation(suspect, plan, judgement).sentence(),
-                                command,
-                                List.of(plan.spec().seed())));
+                (suspect, signature) -> {
+                    Violation violation = new Violation(suspect, plan, judgement);
+                    violations.add(
+                            turn.campaign(),
+                            signature,
+                            violation.sentence(),
+                            command,
+                            List.of(plan.spec().seed()));
+                    violations.addRun(signature, violation, command, recorded);
+                });
     }
 
     /// A violation that does not repeat has still happened. Runs on real nodes are never shrunk, so they keep the class of their plan.
@@ -110,6 +113,7 @@ final class NightTriage {
                 smallest.sentence(),
                 command,
                 List.of(plan.spec().seed()));
+        violations.addRun(signature, violation, command, recorded);
         if (triaged.isPresent()) {
             keepIfSmaller(signature, triaged.get());
         } else if (violations.planOf(signature).isEmpty()) {
@@ -132,6 +136,8 @@ final class NightTriage {
                 done.result() == ExitCode.UNDECIDED && isComplete ? ExitCode.VALID : done.result());
         Signature signature = remembered.signature();
         Violation again = Violation.of(BugId.of(signature), plan, judgement).orElse(null);
+        turn.tested().countRepeated();
+        violations.repetitions().note(remembered, isComplete && again == null);
         if (again == null) {
             report(turn, plan, judgement, null, command);
             return;
@@ -139,6 +145,7 @@ final class NightTriage {
         BugId bug = again.bug();
         violations.known().counted(again, signature);
         violations.add(turn.campaign(), signature, remembered.sentence(), command, List.of());
+        violations.addRun(signature, again, command, null);
         report(turn, plan, judgement, bug.othersIn(plan, judgement), null, command);
         new Triage(results, new Cancellation())
                 .shrinking(
@@ -152,6 +159,8 @@ final class NightTriage {
     /// Stores the plan of a finding, unless its bug already has one that is as small. The story belongs to the plan, so it needs a record.
     void keepIfSmaller(Signature signature, Triaged found) {
         Violation violation = found.violation();
+        violations.addRecord(
+                signature, violation.plan(), found instanceof Confirmed run ? run.judged() : null);
         // A plan that only looks like a bug must not replace one that shows it.
         boolean isOnlySimilar =
                 !violation.isShrunk() && !signature.equals(violation.bug().toSignature());

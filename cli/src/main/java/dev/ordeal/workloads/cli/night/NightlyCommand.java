@@ -4,19 +4,13 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.ordeal.results.night.Night;
-import dev.ordeal.results.night.Night.Seen;
-import dev.ordeal.results.night.NightSummary;
 import dev.ordeal.results.night.Progress;
-import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signatures;
-import dev.ordeal.results.record.Secrets;
-import dev.ordeal.results.report.JUnitReport;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.systems.fetch.Commands;
 import dev.ordeal.workloads.campaign.ShardedCampaign;
 import dev.ordeal.workloads.cli.check.Rejudging;
 import dev.ordeal.workloads.cli.run.MergedShards;
-import dev.ordeal.workloads.cli.terminal.JobSummary;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.PluginsOption;
 import dev.ordeal.workloads.cli.terminal.Plural;
@@ -34,11 +28,8 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -68,8 +59,6 @@ import picocli.CommandLine.TypeConversionException;
             "  ordeal nightly --rejudge"
         })
 public final class NightlyCommand extends OrdealCommand implements MergedShards {
-    /// GitHub shows at most ten annotations of a kind for each step.
-    private static final int MAX_ANNOTATIONS = 10;
 
     @Parameters(
             paramLabel = "SUITE",
@@ -146,7 +135,8 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
             String text = Files.readString(file);
             Night night = carryOut(suite, text, judged);
             writeShard(night, text);
-            report(suite, night, Signatures.read(folder), Night.folder(folder, night.night()));
+            new NightReport(night, Signatures.read(folder), Night.folder(folder, night.night()))
+                    .write(out());
             ResultsSite site = new ResultsSite(folder);
             site.delete(site.beyond(suite.keep()));
             return judged.differences().isEmpty() ? night.exitCode() : judged.exitCode().number();
@@ -219,86 +209,5 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
         } catch (IOException e) {
             return "";
         }
-    }
-
-    private void report(Suite suite, Night night, Signatures signatures, Path folder)
-            throws IOException {
-        String summary = Secrets.KNOWN.masked(NightSummary.markdown(night, signatures));
-        Path file = Files.writeString(folder.resolve("summary.md"), summary);
-        Files.writeString(folder.resolve("junit.xml"), junit(suite, night, signatures));
-        JobSummary.append(summary);
-        List<Seen> all = night.signatures();
-        List<Seen> failing = all.stream().filter(suite::failsOn).toList();
-        if ("true".equals(System.getenv("GITHUB_ACTIONS"))) {
-            Stream<Seen> shown = failing.stream().limit(MAX_ANNOTATIONS);
-            shown.forEach(it -> out().println(annotation(it, signatures)));
-        }
-        out().println();
-        for (Seen seen : all) {
-            out().println(NightShard.line(seen));
-            if (failing.contains(seen)) {
-                Sightings.Smallest run = signatures.find(seen.id()).orElseThrow().smallest();
-                run.story().forEach(line -> out().println("  " + line));
-                out().printf("  %s%n  %s%n", run.repeats(), run.command());
-            }
-        }
-        night.warnings().forEach(warning -> out().println("warning: " + warning));
-        out().println("summary: " + file);
-        out().println(night.sentence());
-    }
-
-    private static String annotation(Seen seen, Signatures signatures) {
-        Sightings all = signatures.find(seen.id()).orElseThrow();
-        String title =
-                escaped(
-                        seen.state().name().toLowerCase(Locale.ROOT)
-                                + " violation "
-                                + seen.id()
-                                + ": "
-                                + seen.title());
-        return "::error title=%s::%s"
-                .formatted(
-                        title.replace(":", "%3A").replace(",", "%2C"),
-                        escaped(all.sentence() + "\n" + all.smallest().command()));
-    }
-
-    private static String escaped(String text) {
-        return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
-    }
-
-    private static String junit(Suite suite, Night night, Signatures signatures) {
-        List<String> suites = new ArrayList<>();
-        for (Night.Campaign campaign : night.campaigns()) {
-            List<JUnitReport.Case> cases = new ArrayList<>();
-            boolean tested = campaign.runs() > campaign.failed();
-            String warnings = String.join("\n", night.warnings());
-            String kind = tested ? "" : "error";
-            String problem = tested ? "" : "nothing was tested";
-            cases.add(new JUnitReport.Case("something is tested", kind, problem, warnings));
-            for (Seen seen : night.signatures()) {
-                Sightings all = signatures.find(seen.id()).orElseThrow();
-                if (all.campaign().equals(campaign.name())) {
-                    cases.add(testCase(suite, seen, all));
-                }
-            }
-            String name = night.suite() + "." + campaign.name();
-            suites.add(JUnitReport.suite(name, campaign.seconds(), cases));
-        }
-        return JUnitReport.suites(suites);
-    }
-
-    private static JUnitReport.Case testCase(Suite suite, Seen seen, Sightings known) {
-        String state = seen.state().name().toLowerCase(Locale.ROOT);
-        String kind =
-                switch (seen.state()) {
-                    case NEW -> "failure";
-                    case KNOWN -> suite.failsOn(seen) ? "failure" : "skipped";
-                    case GONE -> "";
-                };
-        return new JUnitReport.Case(
-                seen.title() + " (" + seen.id() + ")",
-                kind,
-                state + " violation: " + known.sentence(),
-                String.join("\n", known.smallest().story()) + "\n" + known.smallest().command());
     }
 }

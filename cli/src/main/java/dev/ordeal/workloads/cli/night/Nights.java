@@ -6,12 +6,14 @@ import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Night.State;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Signatures;
+import dev.ordeal.results.record.Folders;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.cli.night.Campaign.Kind;
 import dev.ordeal.workloads.cli.terminal.Plural;
 import dev.ordeal.workloads.search.Tally;
 import dev.ordeal.workloads.search.Tally.Conclusion;
 import dev.ordeal.workloads.session.ExitCode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -37,6 +39,9 @@ record Nights(Path results) {
     private static final long SEEDS_OF_A_NIGHT = 1_000_000L;
     private static final int COMPARED = 7;
 
+    /// The frequency of a bug is estimated from this number of nights.
+    private static final long RECENT = 30;
+
     /// Rarer events vary too much.
     private static final double MIN_EXPECTED = 20;
 
@@ -59,7 +64,9 @@ record Nights(Path results) {
         Night night =
                 new Night(name, suite, revision, now, "", 0, state, List.of(), seen, List.of());
         Signatures memory = Signatures.read(results);
-        Progress begun = new Progress(input, memory, night, Map.of(), List.of(), List.of());
+        Progress begun =
+                new Progress(
+                        input, memory, night, Map.of(), List.of(), List.of(), Map.of(), Map.of());
         begun.write(results);
         return begun;
     }
@@ -93,18 +100,16 @@ record Nights(Path results) {
     }
 
     /// Writes the memory and the summary. A night that is interrupted here ends again with the same result.
-    Night end(Progress progress, Suite suite, List<String> notes) {
+    Night end(Progress progress, Suite suite, List<String> notes) throws IOException {
         Night night = progress.night();
-        String name = night.night();
-        List<Night> earlier = new ArrayList<>(Night.all(results));
-        earlier.removeIf(it -> !it.suite().equals(night.suite()) || it.night().equals(name));
-        Absences absences = new Absences(earlier, night);
-        Memory memory = Memory.after(progress.before(), progress.found(), absences, suite);
+        List<Night> earlier = earlier(progress);
+        Memory memory = new Memory(progress, new Absences(earlier, night), suite);
+        List<Seen> seen = memory.seen();
         Set<String> warnings = new LinkedHashSet<>(notes);
         warnings.addAll(night.warnings());
         warnings.addAll(memory.notes());
         warnings.addAll(lessCoverage(night, earlier));
-        ExitCode exitCode = exitCode(night, memory.seen(), suite, warnings);
+        ExitCode exitCode = exitCode(night, seen, suite, warnings);
         Night ended =
                 new Night(
                         night.night(),
@@ -113,13 +118,38 @@ record Nights(Path results) {
                         night.startedAt(),
                         now(),
                         exitCode.number(),
-                        sentence(night, memory.seen(), exitCode),
+                        sentence(night, seen, exitCode),
                         night.campaigns(),
-                        memory.seen(),
+                        seen,
                         List.copyOf(warnings));
         memory.signatures().write(results);
         ended.write(results);
+        if (suite.keep().perBug() > 0) {
+            // It has a copy of the whole memory, and only an interrupted night needs it.
+            Folders.delete(Progress.file(results, night.night()));
+        }
         return ended;
+    }
+
+    /// The last nights of the suite. They reach back to before the last sighting of each bug that may be gone tonight, and no further.
+    private List<Night> earlier(Progress progress) {
+        Night tonight = progress.night();
+        int missed =
+                progress.before().all().stream()
+                        .filter(bug -> !bug.count().gone())
+                        .filter(bug ->
+                                bug.trail().passed()
+                                        || progress.repetitions().containsKey(bug.signature().id()))
+                        .mapToInt(bug -> bug.count().missed())
+                        .max()
+                        .orElse(0);
+        return Night.newestFirst(results)
+                .filter(night ->
+                        night.suite().equals(tonight.suite())
+                                && !night.night().equals(tonight.night()))
+                .limit(RECENT + missed)
+                .toList()
+                .reversed();
     }
 
     private static ExitCode exitCode(
@@ -137,11 +167,11 @@ record Nights(Path results) {
                                 + String.join(", ", campaign.neverStruck()));
             }
         }
-        if (seen.stream().anyMatch(suite::failsOn)) {
+        if (seen.stream().anyMatch(Seen::failsJob)) {
             codes.add(ExitCode.VIOLATED);
         }
         seen.stream()
-                .filter(bug -> bug.state() == State.KNOWN && suite.failsOn(bug))
+                .filter(bug -> bug.state() == State.KNOWN && bug.failsJob())
                 .forEach(bug ->
                         warnings.add(
                                 bug.id()
@@ -199,9 +229,14 @@ record Nights(Path results) {
     private static String sentence(Night night, List<Seen> seen, ExitCode exitCode) {
         List<String> violations = new ArrayList<>();
         for (State state : State.values()) {
-            long count = seen.stream().filter(it -> it.state() == state).count();
-            if (count > 0) {
-                violations.add(count + " " + state.name().toLowerCase(Locale.ROOT));
+            List<Seen> ids = seen.stream().filter(bug -> bug.state() == state).toList();
+            long groups = ids.stream().map(Seen::group).distinct().count();
+            if (groups > 0) {
+                violations.add(
+                        groups
+                                + " "
+                                + state.name().toLowerCase(Locale.ROOT)
+                                + (groups < ids.size() ? " (" + ids.size() + " related ids)" : ""));
             }
         }
         long runs = night.campaigns().stream().mapToLong(Campaign::runs).sum();

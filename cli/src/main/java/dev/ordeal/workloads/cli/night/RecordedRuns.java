@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.cli.night;
 
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.results.report.RunSummary;
 import dev.ordeal.workloads.campaign.Threads;
@@ -28,7 +29,8 @@ import java.util.stream.Stream;
 final class RecordedRuns {
     private sealed interface Result {}
 
-    private record Judged(Scenario plan, JudgedRun run, RunSummary summary) implements Result {}
+    private record Judged(Scenario plan, JudgedRun run, String name, RunSummary summary)
+            implements Result {}
 
     private record Failed(Scenario plan, String why) implements Result {}
 
@@ -36,14 +38,17 @@ final class RecordedRuns {
 
     private final Turn turn;
     private final NightTriage triage;
+    private final Repetitions repetitions;
     private final Path results;
     private final PrintWriter out;
     private final List<List<String>> combinations;
     private final Map<List<String>, Integer> failuresInARow = new ConcurrentHashMap<>();
 
-    RecordedRuns(Turn turn, NightTriage triage, Path results, PrintWriter out) {
+    RecordedRuns(
+            Turn turn, NightTriage triage, Repetitions repetitions, Path results, PrintWriter out) {
         this.turn = turn;
         this.triage = triage;
+        this.repetitions = repetitions;
         this.results = results;
         this.out = out;
         combinations = turn.campaign().combinations();
@@ -55,7 +60,7 @@ final class RecordedRuns {
                         .map(arguments -> Campaign.run(arguments).spec().cluster())
                         .toList();
         try {
-            turn.search(clusters.getFirst())
+            turn.search(clusters.getFirst(), turn.seeds().failed().isEmpty() ? 1 : 2)
                     .on(
                             clusters.stream().allMatch(ClusterKind::isVirtual)
                                     ? Threads.sideBySide()
@@ -105,7 +110,11 @@ final class RecordedRuns {
             if (judged.exitCode() == 0) {
                 session.directory().deleteNodeData();
             }
-            return new Judged(plan, judged, RunSummary.read(session.directory()));
+            return new Judged(
+                    plan,
+                    judged,
+                    session.directory().path().getFileName().toString(),
+                    RunSummary.read(session.directory()));
         } catch (RuntimeException e) {
             return new Failed(plan, Failure.inOneLine(e));
         }
@@ -125,6 +134,7 @@ final class RecordedRuns {
         List<String> combination = combination(failed.plan.spec().seed());
         int inARow = failuresInARow.merge(combination, 1, Integer::sum);
         turn.count(ExitCode.FAILED);
+        turn.tested().addUndecided(failed.why, command(arguments(failed.plan.spec().seed())));
         if (inARow == Search.MAX_FAILURES) {
             turn.warn(
                     "%s failed %s times in a row and was left out: %s",
@@ -140,6 +150,12 @@ final class RecordedRuns {
         failuresInARow.remove(combination(seed));
         turn.count(ExitCode.of(judgement.verdict()));
         turn.doubtIfUnchecked(judged.plan, judgement, command(arguments(seed)));
+        turn.tested().addCommand(command(combination(seed)));
+        turn.tested().addRecord(judged.name, judged.summary);
+        if (judgement.verdict() instanceof Verdict.Undecided undecided) {
+            turn.tested().addUndecided(undecided.sentence(), command(arguments(seed)));
+        }
+        repetitions.noteSeed(turn, judged.plan, judgement);
         RunSummary.Measured measured = judged.summary.figures();
         if (measured != null) {
             // Also those that never take effect are counted.

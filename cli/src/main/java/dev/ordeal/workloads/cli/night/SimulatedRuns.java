@@ -29,11 +29,11 @@ record SimulatedRuns(Violations violations, NightTriage triage) {
             compare(turn, revision);
         }
         List<Sightings> withPlans =
-                violations
-                        .remembered(campaign)
-                        .filter(seen -> violations.planOf(seen.signature()).isPresent())
+                violations.repetitions().due(campaign).stream()
+                        .filter(bug -> violations.earlierPlanOf(bug).isPresent())
+                        .limit(turn.maxReplays())
                         .toList();
-        while (turn.hasRunsLeft() && turn.finishedRuns() < withPlans.size()) {
+        while (turn.finishedRuns() < withPlans.size()) {
             Sightings remembered = withPlans.get((int) turn.finishedRuns());
             triage.replay(
                     turn,
@@ -52,7 +52,12 @@ record SimulatedRuns(Violations violations, NightTriage triage) {
                     return campaign.draw(workloads.get(Math.floorMod(seed, workloads.size())), seed)
                             .scenario();
                 };
-        turn.search(ClusterKind.SIM)
+        workloads.forEach(workload ->
+                turn.tested()
+                        .addCommand(
+                                Program.command(
+                                        List.of(campaign.kind().command(), workload.name()))));
+        turn.search(ClusterKind.SIM, 2L * (withPlans.size() + turn.seeds().failed().size()))
                 .run(
                         seeds,
                         done -> {
@@ -84,13 +89,26 @@ record SimulatedRuns(Violations violations, NightTriage triage) {
         FaultCounts.of(outcome.history())
                 .kinds()
                 .forEach(counts -> turn.countEffective(counts.kind(), counts.effective()));
+        violations.repetitions().noteSeed(turn, done.plan(), outcome.judgement());
         if (done.result() == ExitCode.VIOLATED) {
-            RunSpec spec = done.plan().spec();
-            List<String> command = new ArrayList<>(List.of(turn.campaign().kind().command()));
-            command.addAll(
-                    turn.campaign().ofSeeds(spec.workload().name(), Long.toString(spec.seed())));
-            triage.report(turn, done.plan(), outcome.judgement(), null, Program.command(command));
+            triage.report(
+                    turn,
+                    done.plan(),
+                    outcome.judgement(),
+                    null,
+                    command(turn.campaign(), done.plan().spec()));
+        } else if (done.result() == ExitCode.UNDECIDED) {
+            turn.tested()
+                    .addUndecided(
+                            outcome.verdict().sentence(),
+                            command(turn.campaign(), done.plan().spec()));
         }
         turn.finishRun();
+    }
+
+    private static String command(Campaign campaign, RunSpec spec) {
+        List<String> words = new ArrayList<>(List.of(campaign.kind().command()));
+        words.addAll(campaign.ofSeeds(spec.workload().name(), Long.toString(spec.seed())));
+        return Program.command(words);
     }
 }

@@ -16,6 +16,10 @@ import java.util.List;
 record StoredPlans(Violations violations, NightTriage triage, Path results, PrintWriter out) {
     void search(Turn turn) throws InterruptedException {
         List<Path> files = turn.campaign().plans();
+        turn.campaign()
+                .subjects()
+                .forEach(
+                        path -> turn.tested().addCommand(Program.command("retest", Path.of(path))));
         while (turn.hasRunsLeft() && turn.finishedRuns() < files.size()) {
             retest(turn, files.get((int) turn.finishedRuns()));
             turn.finishRun();
@@ -44,6 +48,7 @@ record StoredPlans(Violations violations, NightTriage triage, Path results, Prin
                             violation.sentence(),
                             Program.command("retest", file),
                             List.of());
+                    violations.addRun(signature, violation, Program.command("retest", file), null);
                     triage.keepIfSmaller(signature, found);
                 });
     }

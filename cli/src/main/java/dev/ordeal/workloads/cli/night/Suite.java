@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.night;
 import static java.util.Objects.requireNonNull;
 
 import dev.ordeal.results.night.Night;
+import dev.ordeal.results.night.Trail;
 import dev.ordeal.results.site.Retention;
 import dev.ordeal.systems.yaml.Section;
 import dev.ordeal.workloads.campaign.Shard;
@@ -43,10 +44,10 @@ record Suite(
 
     record Known(String issue, LocalDate until) {}
 
-    boolean failsOn(Night.Seen seen) {
-        return switch (seen.state()) {
+    boolean failsOn(String id, Night.State state) {
+        return switch (state) {
             case NEW -> true;
-            case KNOWN -> failsOnUnlisted && !known.containsKey(seen.id());
+            case KNOWN -> failsOnUnlisted && !known.containsKey(id);
             case GONE -> false;
         };
     }
@@ -122,11 +123,12 @@ record Suite(
         Optional<Integer> runs = keep.flatMap(it -> it.number("runs", 1, MANY));
         Optional<Integer> days = keep.flatMap(it -> it.number("days", 1, MANY));
         Optional<Integer> gigabytes = keep.flatMap(it -> it.number("size", 1, MANY));
+        int perBug = keep.flatMap(it -> it.number("per_bug", 1, Trail.MAX_RECORDS)).orElse(0);
         keep.ifPresent(Section::nothingElse);
         Retention usual = Retention.ALL;
         long bytes = gigabytes.map(it -> it * GIGABYTE).orElse(usual.bytes());
         Duration age = days.map(Duration::ofDays).orElse(usual.age());
-        return new Retention(runs.orElse(usual.runs()), age, bytes, false);
+        return new Retention(runs.orElse(usual.runs()), age, bytes, perBug > 0, perBug);
     }
 
     private static Known known(Section section) {

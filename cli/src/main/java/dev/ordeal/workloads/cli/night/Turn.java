@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -24,24 +23,18 @@ import org.jspecify.annotations.Nullable;
 final class Turn {
     private static final Set<CheckRole> UNCHECKED = Set.of(CheckRole.NODES, CheckRole.USER);
 
+    private static final int MAX_REPLAYS = 20;
+
     private final Campaign campaign;
     private final Ledger ledger;
     private final SeedOrder seeds;
+    private final TestedLog tested;
     private final double budgetSeconds;
     private final double earlierSeconds;
     private final long beganNanos = System.nanoTime();
     private final Map<ExitCode, Long> verdicts = new EnumMap<>(ExitCode.class);
     private final Map<String, Long> coverage = new LinkedHashMap<>();
     private final Set<String> doubtedChecks = new HashSet<>();
-
-    /// The seeds that failed in earlier nights, then fresh ones.
-    record SeedOrder(List<Long> failed, long firstFresh) {
-        long at(long place) {
-            return place < failed.size()
-                    ? failed.get((int) place)
-                    : firstFresh + place - failed.size();
-        }
-    }
 
     /// Goes on with the counts in the ledger, if the night was interrupted in this turn.
     Turn(Campaign campaign, Ledger ledger, SeedOrder seeds, double budgetSeconds) {
@@ -50,6 +43,7 @@ final class Turn {
         this.seeds = seeds;
         this.budgetSeconds = budgetSeconds;
         Night.Campaign earlier = ledger.counts(campaign).orElse(null);
+        this.tested = ledger.tested(campaign);
         this.earlierSeconds = earlier == null ? 0 : earlier.seconds();
         if (earlier != null) {
             verdicts.put(ExitCode.VALID, earlier.valid());
@@ -66,6 +60,24 @@ final class Turn {
 
     SeedOrder seeds() {
         return seeds;
+    }
+
+    TestedLog tested() {
+        return tested;
+    }
+
+    /// The number of old plans that may be replayed, so that at least as many runs are fresh.
+    long maxReplays() {
+        // The limit of a search counts only its own tries.
+        long share =
+                campaign.kind() == Campaign.Kind.EXPLORE
+                        ? campaign.maxRuns()
+                        : campaign.maxRuns() / 2;
+        return Math.clamp(share, 1, MAX_REPLAYS);
+    }
+
+    boolean hasTimeForReplays() {
+        return secondsLeft() > budgetSeconds / 2;
     }
 
     void count(ExitCode result) {
@@ -111,10 +123,13 @@ final class Turn {
     }
 
     /// A search with the runs and the time that are left.
-    Search search(ClusterKind cluster) {
+    ///
+    /// @param minRuns made whatever the limits say, so that a night has room for both old and fresh runs
+    Search search(ClusterKind cluster, long minRuns) {
         return new Search(cluster)
                 .startingAt(finishedRuns())
-                .atMost(campaign.maxRuns())
+                .atLeast(minRuns)
+                .atMost(Math.max(minRuns, campaign.maxRuns()))
                 .within(Duration.ofMillis((long) (secondsLeft() * 1e3)));
     }
 
@@ -153,6 +168,7 @@ final class Turn {
                 verdicts.getOrDefault(ExitCode.FAILED, 0L),
                 seconds(),
                 budgetSeconds,
-                coverage);
+                coverage,
+                tested.toTested());
     }
 }

@@ -1,22 +1,29 @@
 package dev.ordeal.workloads.cli.night;
 
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judgement;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.results.night.Progress;
+import dev.ordeal.results.night.Progress.Symptom;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.night.Signatures;
+import dev.ordeal.results.night.Trail;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.workloads.cli.run.Plans;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.triage.BugId;
 import dev.ordeal.workloads.triage.KnownBugs;
 import dev.ordeal.workloads.triage.Violation;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +40,8 @@ final class Violations {
     private final PrintWriter out;
     private final KnownBugs known;
     private final Map<String, Sightings> found = new LinkedHashMap<>();
+    private final Map<String, List<Symptom>> symptomsById;
+    private final Repetitions repetitions;
     private long sightings;
 
     /// @param listedIds those that the suite lists under `known`
@@ -41,6 +50,8 @@ final class Violations {
         this.tonight = new Sightings.Sight(begun.night().night(), begun.night().revision());
         this.results = results;
         this.out = out;
+        symptomsById = new LinkedHashMap<>(begun.symptoms());
+        repetitions = new Repetitions(begun);
         known = new KnownBugs(listedIds);
         Stream.concat(earlier.all().stream(), begun.found().stream())
                 .forEach(stored -> known.add(stored, () -> planOf(stored.signature())));
@@ -63,18 +74,27 @@ final class Violations {
         return List.copyOf(found.values());
     }
 
+    /// The names of the recorded runs that tonight's bugs refer to.
+    List<String> records() {
+        return found.values().stream().flatMap(bug -> bug.recordsByValue().stream()).toList();
+    }
+
     /// How often a violation was added.
     long sightings() {
         return sightings;
     }
 
-    /// Those that a campaign found in earlier nights.
-    Stream<Sightings> remembered(Campaign campaign) {
-        return earlier.all().stream().filter(seen -> seen.campaign().equals(campaign.name()));
+    Map<String, List<Symptom>> symptoms() {
+        return symptomsById;
     }
 
-    List<Long> failedSeeds(Campaign campaign) {
-        return remembered(campaign).flatMap(seen -> seen.seeds().stream()).distinct().toList();
+    Repetitions repetitions() {
+        return repetitions;
+    }
+
+    /// The smallest plan of a bug of an earlier night, if it had one then.
+    Optional<Scenario> earlierPlanOf(Sightings bug) {
+        return bug.smallest().plan() == null ? Optional.empty() : planOf(bug.signature());
     }
 
     /// The smallest plan of a bug; empty if it has none, or none that fits the system as it is now.
@@ -98,14 +118,9 @@ final class Violations {
     ///
     /// @param run the recorded run of that plan; null if there is none
     void keep(Signature signature, Scenario plan, String repeats, @Nullable JudgedRun run) {
-        List<String> story = run == null ? List.of() : run.story();
-        String report =
-                Optional.ofNullable(run)
-                        .map(JudgedRun::report)
-                        .map(Path::getParent)
-                        .map(RunDirectory::new)
-                        .map(ResultsSite::reportOf)
-                        .orElse(null);
+        List<String> story =
+                run == null ? List.of() : run.story().stream().map(Secrets.KNOWN::masked).toList();
+        String report = directoryOf(run).map(ResultsSite::reportOf).orElse(null);
         Path file = results.resolve(planName(signature));
         Plans.write(plan, file);
         Sightings.Smallest smallest =
@@ -116,6 +131,48 @@ final class Violations {
                         Program.command("replay", file),
                         report);
         found.computeIfPresent(signature.id(), (id, seen) -> seen.shownBy(smallest));
+        addRecord(signature, plan, run);
+    }
+
+    private static Optional<RunDirectory> directoryOf(@Nullable JudgedRun run) {
+        return Optional.ofNullable(run)
+                .map(JudgedRun::report)
+                .map(Path::getParent)
+                .map(RunDirectory::new);
+    }
+
+    /// Notes a run of a bug that this night has seen.
+    ///
+    /// @param run null if it has no record
+    void addRecord(Signature signature, Scenario plan, @Nullable JudgedRun run) {
+        List<String> names =
+                directoryOf(run)
+                        .map(directory -> directory.path().getFileName().toString())
+                        .stream()
+                        .toList();
+        Trail trail = Trail.of(!plan.spec().cluster().isRealTime(), names);
+        found.computeIfPresent(signature.id(), (id, seen) -> seen.with(seen.trail().and(trail)));
+    }
+
+    /// The same, and notes all that went wrong in that run, by which [BugGroups] finds related bugs.
+    void addRun(Signature signature, Violation violation, String command, @Nullable JudgedRun run) {
+        Scenario plan = violation.plan();
+        Judgement judgement = violation.judgement();
+        addRecord(signature, plan, run);
+        String report = directoryOf(run).map(ResultsSite::reportOf).orElse(null);
+        List<Symptom> symptoms =
+                new ArrayList<>(symptomsById.getOrDefault(signature.id(), List.of()));
+        for (Finding finding : judgement.violated()) {
+            for (BugId bug : BugId.allIn(plan, new Judgement(List.of(finding)))) {
+                Signature name = BugGroups.symptomOf(bug.toSignature());
+                if (symptoms.stream().noneMatch(symptom -> symptom.signature().equals(name))) {
+                    String sentence =
+                            Secrets.KNOWN.masked(new Violation(bug, plan, judgement).sentence());
+                    symptoms.add(new Symptom(name, sentence, command, report));
+                }
+            }
+        }
+        symptomsById.put(signature.id(), symptoms);
     }
 
     private static String planName(Signature signature) {
@@ -124,7 +181,7 @@ final class Violations {
 
     /// Counts one run with a bug, and announces the bug if it is new.
     ///
-    /// @param seeds with which the next night begins
+    /// @param seeds which later nights repeat
     void add(
             Campaign campaign,
             Signature signature,
@@ -138,7 +195,7 @@ final class Violations {
                 Sightings.once(
                         signature,
                         campaign.name(),
-                        sentence,
+                        Secrets.KNOWN.masked(sentence),
                         tonight,
                         command,
                         seeds,

@@ -3,9 +3,12 @@ package dev.ordeal.workloads.cli.night;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.ordeal.checker.commit.CommitRules;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Night.State;
+import dev.ordeal.results.night.Progress;
+import dev.ordeal.results.night.Progress.Symptom;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Sightings.Sight;
 import dev.ordeal.results.night.Signature;
@@ -14,8 +17,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,16 +34,29 @@ final class MemoryTest {
     @TempDir Path folder;
 
     private int goneAfter = 1;
+    private String failOn = "new";
+    private final Map<String, List<Symptom>> symptoms = new HashMap<>();
+    private final Map<String, Boolean> repetitions = new HashMap<>();
 
     private Memory after(Signatures before, Sightings... found) throws IOException {
         Path suite = folder.resolve("suite.yaml");
         Files.writeString(
                 suite,
-                "gone_after: %s\ncampaigns: {seeds: {sim: register}, others: {sim: append}}"
-                        .formatted(goneAfter));
+                "fail_on: %s\ngone_after: %s\ncampaigns: {seeds: {sim: register}, others: {sim: append}}"
+                        .formatted(failOn, goneAfter));
         Night tonight = night(DATE.toString(), "", "sim", 10, 10);
         Absences absences = new Absences(List.of(), tonight);
-        return Memory.after(before, List.of(found), absences, Suite.read(suite));
+        Progress progress =
+                new Progress(
+                        "",
+                        before,
+                        tonight,
+                        Map.of(),
+                        List.of(),
+                        List.of(found),
+                        symptoms,
+                        repetitions);
+        return new Memory(progress, absences, Suite.read(suite));
     }
 
     private static Night night(String name, String revision, String kind, long runs, long valid) {
@@ -61,7 +79,8 @@ final class MemoryTest {
     @ParameterizedTest
     @CsvSource({
         "new, run, 11, 11, true",
-        "new, run, 11, 10, false",
+        "new, run, 10, 10, false",
+        "new, run, 11, 5, true",
         "old, run, 10, 10, false",
         "new, run, 3, 3, false",
         "'', run, 12, 12, true",
@@ -103,13 +122,93 @@ final class MemoryTest {
     @Test
     void aViolationThatMayBeGoneIsNamed() throws IOException {
         Signatures before = new Signatures("2026-02-28", List.of(seen("seeds", 1, "rare")));
+        repetitions.put(before.all().getFirst().signature().id(), true);
         assertThat(after(before).notes()).isEmpty();
         goneAfter = 2;
         assertThat(after(before).seen()).isEmpty();
         assertThat(after(before).notes())
                 .singleElement()
                 .asString()
-                .endsWith("(commit: rare) did not recur, which does not yet prove that it is gone");
+                .contains("rare")
+                .endsWith(") did not recur, which does not yet prove that it is gone");
+    }
+
+    @Test
+    void aBugIsGoneOnlyAfterItsRepetitionHasPassed() throws IOException {
+        Sightings bug = seen("seeds", 1, "rare");
+        Signatures before = new Signatures("2026-02-28", List.of(bug));
+        assertThat(after(before).seen()).isEmpty();
+
+        failOn = "unlisted";
+        assertThat(after(before).seen())
+                .extracting(Seen::state, Seen::failsJob)
+                .containsExactly(tuple(State.KNOWN, true));
+
+        repetitions.put(bug.signature().id(), true);
+        assertThat(after(before).seen())
+                .extracting(Seen::state, Seen::failsJob)
+                .containsExactly(tuple(State.GONE, false));
+    }
+
+    /// A bug whose runs have also broken these other rules.
+    private Sightings seenWith(int runs, String rule, String... others) {
+        Sightings bug = seen("seeds", runs, rule);
+        symptoms.put(
+                bug.signature().id(),
+                Stream.concat(Stream.of(rule), Stream.of(others))
+                        .map(name ->
+                                new Symptom(
+                                        new Signature("", "commit", "", name, List.of()),
+                                        name,
+                                        "run " + rule,
+                                        null))
+                        .toList());
+        return bug;
+    }
+
+    @Test
+    void violationsOfTheSameRunsAreOneGroupThatBeginsWithTheLostData() throws IOException {
+        Sightings alone = seenWith(20, "alone");
+        Sightings counter = seenWith(9, "counter", "digest");
+        Sightings early = seenWith(1, "early answer", "digest", CommitRules.ACKNOWLEDGED);
+        String leader = early.signature().id();
+
+        List<Seen> seen = after(NOTHING, alone, counter, early).seen();
+
+        assertThat(seen)
+                .extracting(Seen::id, Seen::group)
+                .containsExactly(
+                        tuple(leader, leader),
+                        tuple(counter.signature().id(), leader),
+                        tuple(alone.signature().id(), alone.signature().id()));
+        assertThat(seen.getFirst().title())
+                .contains("an acknowledged write was lost", "early answer");
+        assertThat(seen.getFirst().details())
+                .hasFieldOrPropertyWithValue("command", "run early answer");
+    }
+
+    @Test
+    void aKnownViolationNeitherHidesNorJoinsNewOnes() throws IOException {
+        Sightings known = seenWith(9, "known", "one", "other");
+
+        List<Seen> seen =
+                after(
+                                new Signatures("2026-02-28", List.of(known)),
+                                known,
+                                seenWith(1, "one", "known"),
+                                seenWith(1, "other", "known"))
+                        .seen();
+
+        assertThat(seen).extracting(Seen::state).containsExactly(State.NEW, State.NEW, State.KNOWN);
+        assertThat(seen).extracting(Seen::group).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void oldSeedsAlternateWithFreshOnes() {
+        SeedOrder seeds = new SeedOrder(List.of(1L, 2L), 100);
+
+        assertThat(LongStream.range(0, 8).map(seeds::at))
+                .containsExactly(100L, 1L, 101L, 102L, 2L, 103L, 104L, 105L);
     }
 
     @Test
@@ -122,8 +221,9 @@ final class MemoryTest {
 
         Sightings rare = seen("seeds", 1, "rare");
         assertThat(after(new Signatures("2026-02-28", List.of(rare)), frequent, rare).seen())
-                .extracting(Seen::title, Seen::state)
+                .extracting(Seen::id, Seen::state)
                 .containsExactly(
-                        tuple("commit: frequent", State.NEW), tuple("commit: rare", State.KNOWN));
+                        tuple(frequent.signature().id(), State.NEW),
+                        tuple(rare.signature().id(), State.KNOWN));
     }
 }

@@ -119,13 +119,11 @@ final class NightlyCommandTest {
         assertThat(out.toString()).contains("KNOWN " + id, "until it is fixed");
         assertThat(folder.resolve("nights/2026-03-02/junit.xml")).content().contains("<failure");
 
-        assertThat(
-                        night(
-                                "2026-03-03",
-                                stale,
-                                strict,
-                                "known: {'%s': {issue: '17', until: 2027-01-01}}".formatted(id)))
-                .isZero();
+        // The fresh seed of the third night shows the same bug as a lost write.
+        String known =
+                "known: {'%s': %2$s, 36c1db7362: %2$s}"
+                        .formatted(id, "{issue: '17', until: 2027-01-01}");
+        assertThat(night("2026-03-03", stale, strict, known)).as("%s", out).isZero();
     }
 
     /// One run is too short for four kinds of faults, which makes the night undecided, and not the run.

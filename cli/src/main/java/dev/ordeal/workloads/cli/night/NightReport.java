@@ -1,0 +1,132 @@
+package dev.ordeal.workloads.cli.night;
+
+import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.night.Night;
+import dev.ordeal.results.night.Night.Seen;
+import dev.ordeal.results.night.NightSummary;
+import dev.ordeal.results.night.Sightings;
+import dev.ordeal.results.night.Signatures;
+import dev.ordeal.results.record.Secrets;
+import dev.ordeal.results.report.JUnitReport;
+import dev.ordeal.workloads.cli.terminal.JobSummary;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/// Reports a night that has ended: on the terminal, in Markdown, as JUnit XML, and to GitHub Actions.
+///
+/// @param signatures the memory after this night
+/// @param folder of the night
+record NightReport(Night night, Signatures signatures, Path folder) {
+    /// GitHub shows at most ten annotations of a kind for each step.
+    private static final int MAX_ANNOTATIONS = 10;
+
+    void write(PrintWriter out) throws IOException {
+        Path summary =
+                Files.writeString(
+                        folder.resolve("summary.md"),
+                        Secrets.KNOWN.masked(NightSummary.markdown(night, signatures)));
+        Files.writeString(folder.resolve("junit.xml"), junit());
+        JobSummary.append(NightSummary.forJob(night, signatures, JobSummary.artifactUrl()));
+        if ("true".equals(System.getenv("GITHUB_ACTIONS"))) {
+            night.groups().stream()
+                    .filter(group -> group.getFirst().failsJob())
+                    .limit(MAX_ANNOTATIONS)
+                    .forEach(group -> out.println(annotation(group)));
+        }
+        out.println();
+        night.groups().forEach(group -> print(group, out));
+        for (Night.Campaign campaign : night.campaigns()) {
+            campaign.tested().undecided().stream()
+                    .limit(1)
+                    .forEach(run ->
+                            out.println(
+                                    Printable.line(
+                                            "no verdict for %s: %s"
+                                                    .formatted(run.command(), run.reason()))));
+        }
+        night.warnings().forEach(warning -> out.println("warning: " + warning));
+        out.println("page: " + folder.resolve("index.html"));
+        out.println("summary: " + summary);
+        out.println(night.sentence());
+    }
+
+    private void print(List<Seen> group, PrintWriter out) {
+        NightShard.print(group, out);
+        Seen first = group.getFirst();
+        if (!first.failsJob()) {
+            return;
+        }
+        Night.Details details = Objects.requireNonNull(first.details());
+        Sightings.Smallest run = signatures.find(first.id()).orElseThrow().smallest();
+        if (!details.command().equals(run.command())) {
+            out.printf(
+                    "  %s%n  %s%n  The smallest run of %s:%n",
+                    details.sentence(), details.command(), first.id());
+        }
+        run.story().forEach(line -> out.println("  " + line));
+        out.printf("  %s%n  %s%n", run.repeats(), run.command());
+    }
+
+    private static String annotation(List<Seen> group) {
+        Seen first = group.getFirst();
+        Night.Details details = Objects.requireNonNull(first.details());
+        String ids = String.join(", ", group.stream().map(Seen::id).toList());
+        String title =
+                escaped(
+                        "%s violation %s: %s"
+                                .formatted(
+                                        first.state().name().toLowerCase(Locale.ROOT),
+                                        ids,
+                                        first.title()));
+        return "::error title=%s::%s"
+                .formatted(
+                        title.replace(":", "%3A").replace(",", "%2C"),
+                        escaped(details.sentence() + "\n" + details.command()));
+    }
+
+    private static String escaped(String text) {
+        return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
+    }
+
+    private String junit() {
+        List<String> suites = new ArrayList<>();
+        for (Night.Campaign campaign : night.campaigns()) {
+            List<JUnitReport.Case> cases = new ArrayList<>();
+            boolean tested = campaign.runs() > campaign.failed();
+            String warnings = String.join("\n", night.warnings());
+            String kind = tested ? "" : "error";
+            String problem = tested ? "" : "nothing was tested";
+            cases.add(new JUnitReport.Case("something is tested", kind, problem, warnings));
+            for (Seen seen : night.signatures()) {
+                Sightings all = signatures.find(seen.id()).orElseThrow();
+                if (all.campaign().equals(campaign.name())) {
+                    cases.add(testCase(seen, all));
+                }
+            }
+            String name = night.suite() + "." + campaign.name();
+            suites.add(JUnitReport.suite(name, campaign.seconds(), cases));
+        }
+        return JUnitReport.suites(suites);
+    }
+
+    private static JUnitReport.Case testCase(Seen seen, Sightings known) {
+        String state = seen.state().name().toLowerCase(Locale.ROOT);
+        String kind =
+                switch (seen.state()) {
+                    case NEW -> "failure";
+                    case KNOWN -> seen.failsJob() ? "failure" : "skipped";
+                    case GONE -> "";
+                };
+        return new JUnitReport.Case(
+                seen.title() + " (" + seen.id() + ")",
+                kind,
+                state + " violation: " + known.sentence(),
+                String.join("\n", known.smallest().story()) + "\n" + known.smallest().command());
+    }
+}

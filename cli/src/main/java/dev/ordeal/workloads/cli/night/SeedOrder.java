@@ -1,0 +1,34 @@
+package dev.ordeal.workloads.cli.night;
+
+import dev.ordeal.results.night.Sightings;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/// The seeds of a campaign in one night. The second run and every third after it repeat a seed that has failed, as long as there are any.
+/// So at least half of the runs are fresh, wherever the budget ends.
+record SeedOrder(List<Long> failed, long firstFresh) {
+    private static final int PERIOD = 3;
+
+    SeedOrder {
+        failed = List.copyOf(failed);
+    }
+
+    /// Takes the latest seed of each bug, unless the seed of an earlier bug has shown it too.
+    static SeedOrder of(List<Sightings> bugs, long firstFresh) {
+        List<Long> failed = new ArrayList<>();
+        for (Sightings bug : bugs) {
+            if (!bug.seeds().isEmpty() && Collections.disjoint(failed, bug.seeds())) {
+                failed.add(bug.seeds().getLast());
+            }
+        }
+        return new SeedOrder(failed, firstFresh);
+    }
+
+    long at(long place) {
+        int repeatedBefore = (int) Math.min(failed.size(), (place + 1) / PERIOD);
+        return place % PERIOD == 1 && repeatedBefore < failed.size()
+                ? failed.get(repeatedBefore)
+                : firstFresh + place - repeatedBefore;
+    }
+}

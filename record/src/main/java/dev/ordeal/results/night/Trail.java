@@ -1,0 +1,55 @@
+package dev.ordeal.results.night;
+
+import dev.ordeal.results.night.Sightings.Sight;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What nights remember to follow a bug: since when it is there, whether its repetition still fails, and which runs show it.
+///
+/// @param since the night that first saw it, or that saw it return; null in files of earlier releases
+/// @param lastWithout the last night before that one which ran its campaign; null if there was none
+/// @param triaged whether shrinking has tested the class of fault in its id. On real nodes, that is only the harshest fault of the plan
+/// @param repeatedOn the last night that repeated its seed or plan; empty if none did
+/// @param passed whether such a repetition has passed since the bug was last seen
+/// @param records the names of the first recorded run that showed it, and of the latest ones
+public record Trail(
+        @Nullable Sight since,
+        @Nullable Sight lastWithout,
+        boolean triaged,
+        String repeatedOn,
+        boolean passed,
+        List<String> records) {
+    public static final int MAX_RECORDS = 20;
+
+    static final Trail UNKNOWN = of(false, List.of());
+
+    public Trail {
+        List<String> kept = new ArrayList<>(records);
+        if (kept.size() > MAX_RECORDS) {
+            kept.subList(1, kept.size() - MAX_RECORDS + 1).clear();
+        }
+        records = List.copyOf(kept);
+    }
+
+    /// That of one sighting.
+    public static Trail of(boolean triaged, List<String> records) {
+        return new Trail(null, null, triaged, "", false, records);
+    }
+
+    /// After a later sighting.
+    public Trail and(Trail later) {
+        List<String> all =
+                Stream.concat(records.stream(), later.records.stream()).distinct().toList();
+        return new Trail(since, lastWithout, triaged || later.triaged, repeatedOn, false, all);
+    }
+
+    public Trail appeared(Sight night, @Nullable Sight nightBefore) {
+        return new Trail(night, nightBefore, triaged, repeatedOn, passed, records);
+    }
+
+    public Trail repeated(String night, boolean hasPassed) {
+        return new Trail(since, lastWithout, triaged, night, passed || hasPassed, records);
+    }
+}
