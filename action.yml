@@ -66,7 +66,10 @@ runs:
           ${{ steps.install.outputs.results }}/*.html
           ${{ steps.install.outputs.results }}/runs/*/*.html
           ${{ steps.install.outputs.results }}/runs/*/plan.json
+          ${{ steps.install.outputs.results }}/runs/*/finding.md
           ${{ steps.install.outputs.results }}/searches/*/*.html
+          ${{ steps.install.outputs.results }}/searches/*/*.plan.json
+          ${{ steps.install.outputs.results }}/nights/*/*.html
           ${{ steps.install.outputs.results }}/nights/*/summary.md
           ${{ steps.install.outputs.results }}/nights/*/junit.xml
           ${{ steps.install.outputs.results }}/plans

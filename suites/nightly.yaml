@@ -1,23 +1,32 @@
-# What our own service goes through every night: ./ordeal nightly suites/nightly.yaml (docs/nightly.md)
+# What our own service goes through every night (docs/nightly.md):
+#   ./ordeal nightly suites/nightly.yaml
+#   ./ordeal nightly suites/nightly.yaml --budget 5m    # the short version
+# It needs Docker and libfaketime.
 name: ordeal-raft
 budget: 3h
-keep: {runs: 200, days: 30, size: 2}
+fail_on: unlisted
+keep: {runs: 500, days: 30, size: 2, per_bug: 3}
 campaigns:
   fixed bugs:            # the smallest runs that showed planted bugs, without the bugs
     plans: suites/plans
-  seeds:
-    sim: [register, append, sus]
-    weight: 3
-    against: HEAD~10
-  processes:
-    run: [register, append]
-    cluster: process
-    faults: ["partition,kill,pause", "membership,kill:leader", "network,pause"]
-    time: 2m
-    weight: 4
   containers:
     run: [register, append]
     cluster: docker
-    faults: ["partition,kill,pause"]
-    time: 2m
-    weight: 2
+    faults: "partition,kill,pause,clock"
+    nodes: 3
+    rate: 50
+    clients: 60
+    time: 40s
+    weight: 3
+  processes:
+    run: [register, append]
+    cluster: process
+    faults: ["partition,kill,pause,clock", "membership,kill:leader", "network,pause"]
+    nodes: [3, 5]
+    rate: 50
+    clients: 60
+    time: 40s
+    weight: 3
+  seeds:                 # last, because its short runs fill whatever time is left
+    sim: [register, append, sus]
+    weight: 3

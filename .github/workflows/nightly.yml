@@ -34,8 +34,6 @@ jobs:
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/install etcd faketime
       - run: ./ordeal nightly suites/${{ matrix.suite }}.yaml
-        # A bug that a board misses is a finding about Ordeal, and the summary has it.
-        continue-on-error: ${{ matrix.suite == 'boards' }}
       # Also after a violation, which the next night must know.
       - uses: actions/cache/save@a7833574556fa59680c1b7cb190c1735db73ebf0 # v5.0.0
         if: always()
