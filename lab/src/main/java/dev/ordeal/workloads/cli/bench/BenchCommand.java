@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
             SimBench.class,
             VirtualBench.class,
             ExploreBench.class,
+            NightsBench.class,
             WorkBench.class
         })
 public final class BenchCommand {}
