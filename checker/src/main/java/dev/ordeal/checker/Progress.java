@@ -123,7 +123,7 @@ final class Progress {
                     String took = Descriptions.span(history, after);
                     String allowed = Descriptions.span(history, bound);
                     violated(
-                            "the first %s that was answered after %s took %s, more than the allowed %s"
+                            "after %2$s, the wait for the first successful %1$s took %3$s, more than the allowed %4$s"
                                     .formatted(kind, since, took, allowed),
                             List.of(i));
                 }

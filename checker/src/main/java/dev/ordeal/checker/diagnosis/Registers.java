@@ -161,12 +161,17 @@ record Registers(Core core) {
         if (!origin.equals(old)) {
             still += " (%s was made from %s)".formatted(Core.value(old), Core.value(origin));
         }
+        String replacedValue = origin.equals(old) ? "it" : Core.value(origin);
         String after =
                 read(by)
                         ? core.saw(by, " had")
                         : old == Absent.ABSENT
                                 ? core.who(by) + " had written " + text(left(by))
-                                : core.who(by) + " had replaced it with " + text(left(by));
+                                : core.who(by)
+                                        + " had replaced "
+                                        + replacedValue
+                                        + " with "
+                                        + text(left(by));
         if (isGone(by, origins) && !mayBeOlder(by, old)) {
             String later = core.gap(by, stale) + " later " + still;
             return cameBack(stale, old, core.gap(by, stale) + " after " + after)

@@ -47,7 +47,7 @@ final class HeadlineAudit {
                                                 shows(part[2], call.response().path("error"))));
         headlines.add("[^:\"]+: <text> \\(at <time>\\)", part -> wasObserved(part[1], part[2]));
         headlines.add(
-                "[a-z ]+ of ((?:k|round )\\d[^:]*): <text>(?: \\(and \\d+ more keys?\\))?",
+                "[a-z ]+ of ((?:k|round )[^:]+): <text>(?: \\(and \\d+ more keys?\\))?",
                 part ->
                         evidence.stream()
                                         .allMatch(

@@ -165,7 +165,10 @@ record Cause(
         if (!run.isApplication() || damage.isEmpty()) {
             return Comparator.comparing(
                             (Timeline.Strike strike) -> Boolean.FALSE.equals(strike.effective()))
-                    .thenComparing(strike -> !meets(strike, run, violation));
+                    .thenComparing(strike -> !meets(strike, run, violation))
+                    // The headline may name a node that a partition had cut off.
+                    .thenComparing(strike ->
+                            !strike.kind().equals("partition") || !meets(strike, run, violation));
         }
         Set<String> services =
                 damage.touches().stream()

@@ -46,9 +46,19 @@ final class ChosenViolation {
         return Findings.evidence(finding).getFirst();
     }
 
-    /// When the damage was done at the latest. A fault that began later has nothing to do with it. The evidence for a lack of progress
-    /// has only the last attempts, so this looks for an operation that had stopped working before the first fault.
+    /// When the damage was done at the latest. A fault that began later has nothing to do with it.
     long damagedNanos(ReportedRun run) {
+        if (evidence().symptom().equals("two holders")) {
+            // The release in the evidence only proves that the first holder still had the lock.
+            return operations.stream()
+                    .filter(operation -> operation.f().equals("acquire"))
+                    .mapToLong(operation -> run.history().lastNanos(operation.index()))
+                    .max()
+                    .orElse(atNanos);
+        }
+
+        // The evidence for a lack of progress has only the last attempts. The operation may
+        // have stopped working before the first fault.
         List<Timeline.Strike> faults = run.timeline.struck();
         if (CheckRole.ofBuiltIn(finding.check()) != CheckRole.PROGRESS
                 || operations.isEmpty()

@@ -52,8 +52,9 @@ final class CommonError {
                         .flatMap(operation -> logged(run, operation).stream())
                         .findFirst()
                         .orElse("");
+        String like = errors.stream().distinct().count() > 1 ? "errors like " : "";
         return Optional.of(
-                Printable.line("\"" + cut(errors.getLast(), MAX_LENGTH) + "\"" + logged));
+                Printable.line(like + "\"" + cut(errors.getLast(), MAX_LENGTH) + "\"" + logged));
     }
 
     /// An error page says nothing that its status does not.

@@ -1,6 +1,5 @@
 package dev.ordeal.results.report;
 
-import static dev.ordeal.results.report.Descriptions.cut;
 import static dev.ordeal.results.report.Descriptions.named;
 import static dev.ordeal.results.report.Descriptions.span;
 
@@ -87,13 +86,18 @@ record LocalAnswers(ReportedRun run) {
                                     .max(Comparator.comparingLong(RecordedLogs.Line::atNanos))
                                     .map(line ->
                                             "; %s had since logged `%s`"
-                                                    .formatted(
-                                                            line.node(),
-                                                            cut(line.text(), MAX_QUOTE)))
+                                                    .formatted(line.node(), quote(line)))
                                     .orElse("");
                     return " Its last log line about its role was `%s`%s."
-                            .formatted(cut(own.text(), MAX_QUOTE), newer);
+                            .formatted(quote(own), newer);
                 })
                 .orElse("");
+    }
+
+    /// Of a long line the end, because its beginning usually has only the time, the thread and the logger.
+    private static String quote(RecordedLogs.Line line) {
+        String text = line.text();
+        int excess = text.codePointCount(0, text.length()) - MAX_QUOTE;
+        return excess > 0 ? "…" + text.substring(text.offsetByCodePoints(0, excess)) : text;
     }
 }

@@ -224,6 +224,17 @@ final class CauseTest {
     }
 
     @Test
+    void aFaultAfterTheSecondAcquireIsNotNamed() throws IOException {
+        operation(10, 20, "n1", "acquire", 1, "'type':'ok'");
+        operation(30, 40, "n2", "acquire", 2, "'type':'ok'");
+        strike(50, "kill", "n3");
+        operation(60, 70, "n1", "release", 1, "'type':'ok'");
+        assertThat(brief("two holders", 0, 1, 2))
+                .contains("which showed at 0.040 s")
+                .doesNotContain("killed");
+    }
+
+    @Test
     void aKillDuringARequestShowsItsLastCallAndClaimsNothing() throws IOException {
         write(10, 20, "api", 1);
         call(11, 12, 9, "db", "PUT k 1", "OK");
