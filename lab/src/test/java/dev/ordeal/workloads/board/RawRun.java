@@ -104,7 +104,7 @@ final class RawRun {
             }
         }
         try (Stream<Path> nodes = Files.list(run.resolve("nodes"))) {
-            for (Path node : nodes.sorted().toList()) {
+            for (Path node : nodes.filter(Files::isDirectory).sorted().toList()) {
                 applied.addAll(lines(node.resolve("applied.jsonl")));
                 events.addAll(lines(node.resolve("events.jsonl")));
                 logs.put(node.getFileName().toString(), Files.readString(node.resolve("node.log")));
