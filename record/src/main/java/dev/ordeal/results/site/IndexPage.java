@@ -1,7 +1,6 @@
 package dev.ordeal.results.site;
 
 import dev.ordeal.results.night.Night;
-import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.Folders;
@@ -53,7 +52,7 @@ record IndexPage(Path results) {
         data.put("earlierNights", nights.subList(0, earlier).reversed());
         data.put("signatures", memory.all());
         data.put("titles", titles);
-        data.put("files", linkedFiles(runs, searches, memory));
+        data.put("files", linkedFiles(runs, searches));
         data.put("notes", notes);
         return HtmlPage.of(
                 resource("index.html"),
@@ -72,14 +71,13 @@ record IndexPage(Path results) {
     }
 
     private Set<String> linkedFiles(
-            List<Run> runs, List<ListedSearch> searches, Signatures memory) {
+            List<Run> runs, List<ListedSearch> searches) {
         Set<String> files = new TreeSet<>();
         runs.forEach(run -> files.add(run.report()));
         searches.forEach(search -> files.addAll(search.files()));
-        for (Sightings bug : memory.all()) {
-            Optional.ofNullable(bug.smallest().report())
-                    .ifPresent(report -> files.add(report.replace("report.html", "finding.md")));
-        }
+        runs.stream()
+                .filter(run -> run.summary().verdict().equals("violated"))
+                .forEach(run -> files.add(run.report().replace("report.html", "finding.md")));
         files.removeIf(file -> !Files.exists(results.resolve(file)));
         return files;
     }

@@ -14,7 +14,7 @@ function listing(top, files) {
 
   // ---------------------------------------------------------------- nights
   const OUTCOMES = {
-    valid: ["✓", "no violation"], new: ["✕", "new bug"], failing: ["●", "known bug, job failed"], known: ["○", "known bug"], undecided: ["?", "undecided"], failed: ["!", "failed to run"],
+    valid: ["✓", "no violation"], new: ["✕", "new bug"], failing: ["●", "job failed without a new bug"], known: ["○", "known bug"], undecided: ["?", "undecided"], failed: ["!", "failed to run"],
   };
   /** A night with known bugs may have exit code 0, but is not valid. */
   function outcomeOf(night) {
@@ -28,10 +28,12 @@ function listing(top, files) {
     const [fresh, known, gone] = ["NEW", "KNOWN", "GONE"].map(bugs), outcome = outcomeOf(night);
     if (fresh.length) {
       const [since, ...others] = new Set(fresh.map((seen) => seen.details?.since.revision));
-      return plural(fresh.length, "new bug") + (since && !others.length ? " since revision " + revision(since) : "");
+      return plural(fresh.length, "new bug") + (since && !others.length ? ", first seen at revision " + revision(since) : "");
     }
     if (outcome === "undecided") return "Undecided: no new bug was found, but not everything was tested";
     if (outcome === "failed") return "No new bug was found, but the night could not run all its tests";
+    // A campaign may fail the job without a bug id, as a board that misses a bug does.
+    if (outcome === "failing" && night.signatures.every((seen) => seen.details && !seen.details.failsJob)) return "No new bug, but a campaign failed";
     if (known.length) return "Nothing new: " + plural(known.length, "known bug is", "known bugs are") + " still open";
     if (outcome !== "valid") return night.sentence;
     return "Nothing new: no violation" + (gone.length ? ", and " + plural(gone.length, "bug is", "bugs are") + " gone" : "");
@@ -54,16 +56,16 @@ function listing(top, files) {
   }
   const issue = (text) => (/^https?:\/\/\S+$/.test(text) ? el("a", { href: text, rel: "noreferrer" }, text) : text);
   const repeat = (bug) => bug.command && blocks.command(bug.command);
-  /** Violations that occurred in the same runs, the worst first. `facts` are pairs about that one. */
+  /** A group of related violations, the worst first. `facts` are pairs about that one. */
   function bug([first, ...others], facts) {
     const otherViolation = (other) => el("details", {},
-      el("summary", {}, other.title + " ", el("span", { class: "muted mono" }, other.id), other.state === first.state ? null : [" ", badge(other.state.toLowerCase())]),
+      el("summary", {}, other.title + (other.runs ? ` (${plural(other.runs, "run")}) ` : " "), el("span", { class: "muted mono" }, other.id), other.state === first.state ? null : [" ", badge(other.state.toLowerCase())]),
       el("p", {}, other.sentence, " ", link(other.report, "report"), " ", issue(other.issue || "")), repeat(other));
     return el("div", { class: "bug" },
       el("h3", {}, badge(first.state.toLowerCase()), link(first.report, first.title) || el("span", {}, first.title), el("span", { class: "muted mono" }, first.id),
         el("span", { class: "links" }, link(first.report?.replace("report.html", "finding.md"), "finding.md"))),
       first.sentence ? el("p", {}, clip(withoutTitle(first.sentence, first.title), 400)) : null,
-      pairs([...facts, ["Issue", issue(first.issue || "")], ["Repeat it", repeat(first)], ["In the same runs", others.length && others.map(otherViolation)]].filter(([, value]) => value)));
+      pairs([...facts, ["Issue", issue(first.issue || "")], ["Repeat it", repeat(first)], ["Related", others.length && others.map(otherViolation)]].filter(([, value]) => value)));
   }
 
   // ---------------------------------------------------------------- runs and searches
@@ -77,5 +79,5 @@ function listing(top, files) {
     count(Object.values(head.tries).reduce((a, b) => a + b, 0)),
   ]), ["time", "", "text", "result", "number"]);
 
-  return { nightHref, sight, stateOf, OUTCOMES, outcomeOf, headline, verdicts, banner, bug, runLink, runResult, faultsInEffect, searches };
+  return { link, nightHref, sight, stateOf, OUTCOMES, outcomeOf, headline, verdicts, banner, bug, runLink, runResult, faultsInEffect, searches };
 }

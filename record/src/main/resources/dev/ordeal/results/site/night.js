@@ -15,7 +15,7 @@
 
   // ---------------------------------------------------------------- what broke, since when, and how to repeat it
   function drawBug(group) {
-    const violations = group.map((seen) => ({ ...seen, ...details[seen.id] }));
+    const violations = group.map((seen) => ({ ...seen, ...details[seen.id] })).sort((a, b) => (b.state === "NEW") - (a.state === "NEW"));
     const { since, lastWithout, campaign, runs: tonight, state, failsJob } = violations[0];
     const seen = tonight ? ["seen in " + plural(tonight, "run"), ...(campaign ? [" of the campaign ", campaignLink(campaign)] : [])]
       : [state === "GONE" ? "no longer seen" : "not seen, but not yet known to be fixed"];
@@ -46,7 +46,7 @@
       sentences.length ? el("p", {}, campaignLink(campaign.name), ": " + sentences.join("; ")) : null);
   }
   function showDoubts() {
-    const open = night.campaigns.flatMap(doubts), warnings = night.warnings.map((warning) => el("p", { class: "bug" }, "⚠ " + warning));
+    const open = night.campaigns.flatMap(doubts), warnings = night.warnings.map((warning) => el("p", { class: "warning" }, "⚠ " + warning));
     if (open.length || warnings.length) section({ id: "undecided" }, open.length ? "Undecided, and why" : "Warnings", open, warnings);
   }
 
@@ -65,7 +65,7 @@
   }
   function records(someRuns, someSearches) {
     const rows = [...someRuns].sort((a, b) => (a.summary.verdict === "valid") - (b.summary.verdict === "valid")).map(({ name, summary: run }) => [
-      list.runLink(name, "seed " + run.seed), badge(run.verdict), list.runResult(run), `${run.system}, ${run.workload}`, run.faults.join(", ") || "none", list.faultsInEffect(run),
+      [list.runLink(name, "seed " + run.seed), name.includes("-shrunk-") ? el("div", { class: "muted" }, "shrunk") : null], badge(run.verdict), list.runResult(run), `${run.system}, ${run.workload}`, run.faults.join(", ") || "none", list.faultsInEffect(run),
     ]);
     return [
       someSearches.length ? list.searches(someSearches) : null,

@@ -120,18 +120,22 @@
       earlier.length ? el("details", {}, el("summary", {}, plural(earlier.length, "earlier night")), el("p", { class: "links hint" }, earlier.map((name) => el("a", { href: list.nightHref(name) }, name)))) : null);
   }
   function showBugs() {
-    // The newest night that mentions a violation has its group, and its place in that group.
-    const mentions = [...site.nights].reverse().flatMap((night) => night.signatures);
+    // The last night that saw a violation has its group, its place in that group, and the worst run that showed it.
+    const mentions = [...site.nights].reverse().flatMap((night) => night.signatures).filter((seen) => seen.runs);
     const bugs = site.signatures.map((bug) => {
       const { id } = bug.signature, place = mentions.findIndex((seen) => seen.id === id), seen = mentions[place];
       const state = bug.gone ? "GONE" : site.nights.at(-1)?.signatures.includes(seen) ? seen.state : "KNOWN";
-      return { ...bug, id, state, title: site.titles[id], place: seen ? place : mentions.length, group: seen?.group || id, issue: seen?.issue, since: seen?.details?.since || bug.first };
+      return {
+        ...bug, since: bug.first, ...seen?.details, id, state, smallest: bug, title: seen?.details ? seen.title : site.titles[id],
+        place: seen ? place : mentions.length, group: seen?.group || id, issue: seen?.issue,
+      };
     }).sort((a, b) => a.place - b.place);
     const draw = (some) => [...group(some, (bug) => bug.group).values()].map((violations) => {
-      const { since, last, runs: runCount, nights, campaign, story, repeats } = violations[0];
+      const { since, last, runs: runCount, nights, campaign, story, repeats, smallest } = violations[0];
       return list.bug(violations, [
         ["Since", [el("b", {}, list.sight(since)), `; seen in ${plural(runCount, "run")} on ${plural(nights, "night")}, last on ${last.night} by the campaign ${campaign}`]],
-        ["Smallest run", story.length && el("details", { class: "story" }, el("summary", {}, "What happens in it" + (repeats ? ` (${repeats})` : "")), el("pre", {}, story.join("\n")))],
+        ["Smallest run", story.length && el("details", { class: "story" }, el("summary", {}, "What happens in it" + (repeats ? ` (${repeats})` : "")),
+          el("pre", {}, [...story, "", smallest.command].join("\n")), list.link(smallest.report, "its report"))],
       ]);
     });
     const open = draw(bugs.filter((bug) => !bug.gone)), gone = draw(bugs.filter((bug) => bug.gone));
