@@ -70,8 +70,7 @@ record IndexPage(Path results) {
         }
     }
 
-    private Set<String> linkedFiles(
-            List<Run> runs, List<ListedSearch> searches) {
+    private Set<String> linkedFiles(List<Run> runs, List<ListedSearch> searches) {
         Set<String> files = new TreeSet<>();
         runs.forEach(run -> files.add(run.report()));
         searches.forEach(search -> files.addAll(search.files()));
@@ -97,8 +96,7 @@ record IndexPage(Path results) {
 
     private static Optional<ListedSearch> listed(Path directory) {
         String page = "searches/" + directory.getFileName() + "/index.html";
-        return SearchPage.read(directory)
-                .map(search -> new ListedSearch(page, search.head(), search.bugs()));
+        return SearchPage.read(directory).map(search -> ListedSearch.of(page, search));
     }
 
     /// Writes the pages of searches again that link to one of these runs, which were deleted.

@@ -96,6 +96,7 @@ public record SearchPage(
                 new Tested(0, Map.of(), Map.of(), Map.of(), StatusCounts.NONE, Map.of());
 
         public Tested {
+            struck = Objects.requireNonNullElse(struck, Map.of());
             statuses = Objects.requireNonNullElse(statuses, StatusCounts.NONE);
         }
 

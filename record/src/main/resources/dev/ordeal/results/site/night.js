@@ -7,6 +7,7 @@
   const hint = (text) => el("p", { class: "hint" }, text);
   const section = (attributes, heading, ...parts) => document.querySelector("main").append(el("section", attributes, el("h2", {}, heading), el("div", { class: "body" }, ...parts)));
   const campaignLink = (name) => (night.campaigns.some((campaign) => campaign.name === name) ? el("a", { href: "#campaign-" + encodeURIComponent(name) }, name) : name);
+  const searchesOf = (tested) => searches.filter((search) => tested.searches.includes(search.head.name));
   const effective = (campaign) => Object.entries(campaign.coverage).filter(([name]) => name.startsWith(EFFECTIVE)).map(([name, n]) => [name.slice(EFFECTIVE.length), n]);
 
   if (previous) byId("neighbours").append(el("a", { href: list.nightHref(previous), rel: "prev" }, "← " + previous));
@@ -57,7 +58,8 @@
       return [
         campaignLink(campaign.name),
         commands.length ? [el("code", {}, commands[0]), commands.length > 1 ? el("span", { class: "muted" }, " and " + plural(commands.length - 1, "variant")) : null] : `a campaign of the kind “${campaign.kind}”`,
-        effective(campaign).map(([fault, n]) => `${count(n)}\u00a0×\u00a0${fault}`).join(", ") || "none counted",
+        effective(campaign).map(([fault, n]) => `${count(n)}\u00a0×\u00a0${fault}`).join(", ")
+          || [...new Set(searchesOf(campaign.tested).flatMap((search) => search.faults))].join(", ") || "none counted",
         [list.verdicts((verdict) => campaign[verdict]) || "none", repeated ? el("div", { class: "muted" }, count(repeated) + " of them from earlier nights") : null],
         span(campaign.seconds * 1e9),
       ];
@@ -77,7 +79,7 @@
     const events = Object.entries(coverage).filter(([event]) => !event.startsWith(EFFECTIVE)).map(([event, n]) => `${event}: ${count(n)}`);
     section({ id: "campaign-" + name, class: "campaign" }, "Campaign: " + name, tested.commands.map(command),
       tested.notes.length ? el("ul", {}, tested.notes.map((note) => el("li", {}, note))) : null,
-      records(kept, searches.filter((search) => tested.searches.includes(search.head.name))),
+      records(kept, searchesOf(tested)),
       deleted ? hint(plural(deleted, "record is", "records are") + " no longer kept.") : null, events.length ? hint(events.join(" · ")) : null);
   }
 

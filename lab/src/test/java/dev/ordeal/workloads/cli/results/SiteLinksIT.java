@@ -39,7 +39,7 @@ final class SiteLinksIT {
             """
             campaigns:
               "calm & <quiet> #1": {run: register, system: store/ordeal.yaml, cluster: virtual, time: 3s, rate: 20, runs: 1, nodes: 1}
-              search: {explore: register, system: store/ordeal.yaml, faults: partition, runs: 4, shrink: 0s}
+              search: {explore: register, system: store/ordeal.yaml, faults: partition, runs: 1, shrink: 0s}
             """;
 
     /// The text of each table or picture that is wider than its box.
@@ -61,13 +61,18 @@ final class SiteLinksIT {
                 results(),
                 file -> true);
         assertThat(ordeal("init", "--example", "store")).endsWith("exit code 0");
+        // The store logs a secret. Each node also uses keys of its own, so that the first try with
+        // several nodes is violated.
         Path server = project.resolve("store/server.py");
         Files.writeString(
                 server,
                 "print('the door opens with "
                         + SECRET
                         + "', flush=True)\n"
-                        + Files.readString(server));
+                        + Files.readString(server)
+                                .replace(
+                                        "return ask(others[\"n1\"], request, 1)",
+                                        "return ask(others[\"n1\"], {**request, \"key\": key + flags.id}, 1)"));
         Path description = project.resolve("store/ordeal.yaml");
         Files.writeString(
                 description,
