@@ -30,9 +30,10 @@ record CpuWait(long runningNanos, long waitingNanos) {
     Optional<Overload> overloadSince(CpuWait earlier, long loadNanos, double rate) {
         long waited = waitingNanos - earlier.waitingNanos;
         long percent = 100 * waited / Math.max(1, waited + runningNanos - earlier.runningNanos);
+        // With less than a tenth of its operations, a run would test too little.
+        long lowerRate = Math.max(1, (long) (rate * Math.max(10, 100 - percent) / 100));
         return percent >= OVERLOADED_PERCENT && waited >= MIN_SHARE_OF_LOAD * loadNanos
-                ? Optional.of(
-                        new Overload(percent, Math.max(1, (long) (rate * (100 - percent) / 100))))
+                ? Optional.of(new Overload(percent, lowerRate))
                 : Optional.empty();
     }
 }
