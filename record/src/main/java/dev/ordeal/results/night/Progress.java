@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// A night that has not ended, `results/nights/NIGHT/progress.json`. The file is replaced as a whole every few seconds, so an
 /// interrupted night goes on from there: runs after the last replacement are repeated, and no run counts twice.
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// @param input identifies the suite and the revision; a night goes on only with the same
 /// @param before the memory before this night
 /// @param done the number of finished runs of each campaign, in the order of its runs
-/// @param symptoms for each id in `found`, all that went wrong in its runs
 /// @param repetitions for each id whose seed or plan was repeated, whether that has passed
 public record Progress(
         String input,
@@ -26,21 +24,13 @@ public record Progress(
         Map<String, Long> done,
         List<String> ended,
         List<Sightings> found,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<Symptom>> symptoms,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Boolean> repetitions) {
-
-    /// A violation in a run, which need not have an id of its own.
-    ///
-    /// @param signature without a class of fault
-    /// @param report of the run, in the results directory; null if it has no record
-    public record Symptom(
-            Signature signature, String sentence, String command, @Nullable String report) {}
 
     public Progress {
         done = Collections.unmodifiableMap(new LinkedHashMap<>(done));
         ended = List.copyOf(ended);
         found = List.copyOf(found);
-        symptoms = Collections.unmodifiableMap(new LinkedHashMap<>(symptoms));
+
         repetitions = Collections.unmodifiableMap(new LinkedHashMap<>(repetitions));
     }
 

@@ -1,5 +1,7 @@
 package dev.ordeal.results.night;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.results.night.Sightings.Sight;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,13 +16,23 @@ import org.jspecify.annotations.Nullable;
 /// @param repeatedOn the last night that repeated its seed or plan; empty if none did
 /// @param passed whether such a repetition has passed since the bug was last seen
 /// @param records the names of the first recorded run that showed it, and of the latest ones
+/// @param symptoms all that went wrong in its runs, in the last night that saw it
 public record Trail(
         @Nullable Sight since,
         @Nullable Sight lastWithout,
         boolean triaged,
         String repeatedOn,
         boolean passed,
-        List<String> records) {
+        List<String> records,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Symptom> symptoms) {
+
+    /// A violation in a run, which need not have an id of its own.
+    ///
+    /// @param signature without a class of fault
+    /// @param report of the run, in the results directory; null if it has no record
+    public record Symptom(
+            Signature signature, String sentence, String command, @Nullable String report) {}
+
     public static final int MAX_RECORDS = 20;
 
     static final Trail UNKNOWN = of(false, List.of());
@@ -31,25 +43,32 @@ public record Trail(
             kept.subList(1, kept.size() - MAX_RECORDS + 1).clear();
         }
         records = List.copyOf(kept);
+        symptoms = List.copyOf(symptoms);
     }
 
     /// That of one sighting.
     public static Trail of(boolean triaged, List<String> records) {
-        return new Trail(null, null, triaged, "", false, records);
+        return new Trail(null, null, triaged, "", false, records, List.of());
     }
 
     /// After a later sighting.
     public Trail and(Trail later) {
         List<String> all =
                 Stream.concat(records.stream(), later.records.stream()).distinct().toList();
-        return new Trail(since, lastWithout, triaged || later.triaged, repeatedOn, false, all);
+        return new Trail(
+                since, lastWithout, triaged || later.triaged, repeatedOn, false, all, symptoms);
+    }
+
+    public Trail showing(List<Symptom> others) {
+        return new Trail(since, lastWithout, triaged, repeatedOn, passed, records, others);
     }
 
     public Trail appeared(Sight night, @Nullable Sight nightBefore) {
-        return new Trail(night, nightBefore, triaged, repeatedOn, passed, records);
+        return new Trail(night, nightBefore, triaged, repeatedOn, passed, records, symptoms);
     }
 
     public Trail repeated(String night, boolean hasPassed) {
-        return new Trail(since, lastWithout, triaged, night, passed || hasPassed, records);
+        return new Trail(
+                since, lastWithout, triaged, night, passed || hasPassed, records, symptoms);
     }
 }

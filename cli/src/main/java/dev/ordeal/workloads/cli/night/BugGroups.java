@@ -3,22 +3,19 @@ package dev.ordeal.workloads.cli.night;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Night.State;
-import dev.ordeal.results.night.Progress.Symptom;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.results.night.Trail.Symptom;
 import dev.ordeal.results.record.Secrets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Groups the violations of a night whose runs have a symptom in common, because one bug often breaks several rules. A group has only
 /// violations of one state that all fail the job or all do not, so that a known one hides no other.
-///
-/// @param symptoms for each id, all that went wrong in its runs
-record BugGroups(List<News> news, Map<String, List<Symptom>> symptoms, Suite suite) {
+record BugGroups(List<News> news, Suite suite) {
     private static final Comparator<News> WORST_FIRST =
             Comparator.comparing(News::state)
                     .thenComparing(one -> one.bug.signature().severity())
@@ -95,7 +92,7 @@ record BugGroups(List<News> news, Map<String, List<Symptom>> symptoms, Suite sui
 
     /// Leaves out the symptoms of bugs that cannot be in its group. A frequent known bug would otherwise join all new ones.
     private Stream<Symptom> symptomsOf(News one) {
-        return symptoms.getOrDefault(one.id(), List.of()).stream()
+        return one.bug.trail().symptoms().stream()
                 .filter(symptom ->
                         news.stream()
                                 .noneMatch(other ->

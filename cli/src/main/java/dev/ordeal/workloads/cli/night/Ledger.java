@@ -103,7 +103,6 @@ final class Ledger {
                 finishedRuns,
                 List.copyOf(ended),
                 violations.ofTonight(),
-                violations.symptoms(),
                 violations.repetitions().results());
     }
 }

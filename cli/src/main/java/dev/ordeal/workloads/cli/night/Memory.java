@@ -13,7 +13,7 @@ import java.util.Map;
 
 /// The memory after a night, and what is new in it. Pure: the same night gives the same result again.
 final class Memory {
-    private final Progress progress;
+
     private final Absences absences;
     private final Suite suite;
     private final String night;
@@ -22,7 +22,7 @@ final class Memory {
     private final List<String> notes = new ArrayList<>();
 
     Memory(Progress progress, Absences absences, Suite suite) {
-        this.progress = progress;
+
         this.absences = absences;
         this.suite = suite;
         night = progress.night().night();
@@ -44,7 +44,7 @@ final class Memory {
     }
 
     List<Seen> seen() {
-        return new BugGroups(List.copyOf(news.values()), progress.symptoms(), suite).seen();
+        return new BugGroups(List.copyOf(news.values()), suite).seen();
     }
 
     List<String> notes() {
@@ -63,6 +63,7 @@ final class Memory {
         String id = tonight.signature().id();
         Sightings earlier = bugs.get(id);
         Sightings bug = earlier == null ? tonight : earlier.and(tonight);
+        bug = bug.with(bug.trail().showing(tonight.trail().symptoms()));
         boolean wasOpen = earlier != null && !earlier.count().gone();
         if (!wasOpen) {
             bug = bug.with(bug.trail().appeared(tonight.count().first(), absences.lastTested(bug)));

@@ -65,8 +65,7 @@ record Nights(Path results) {
                 new Night(name, suite, revision, now, "", 0, state, List.of(), seen, List.of());
         Signatures memory = Signatures.read(results);
         Progress begun =
-                new Progress(
-                        input, memory, night, Map.of(), List.of(), List.of(), Map.of(), Map.of());
+                new Progress(input, memory, night, Map.of(), List.of(), List.of(), Map.of());
         begun.write(results);
         return begun;
     }

@@ -4,11 +4,11 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.results.night.Progress;
-import dev.ordeal.results.night.Progress.Symptom;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.night.Trail;
+import dev.ordeal.results.night.Trail.Symptom;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.Secrets;
@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -40,7 +41,7 @@ final class Violations {
     private final PrintWriter out;
     private final KnownBugs known;
     private final Map<String, Sightings> found = new LinkedHashMap<>();
-    private final Map<String, List<Symptom>> symptomsById;
+
     private final Repetitions repetitions;
     private long sightings;
 
@@ -50,7 +51,7 @@ final class Violations {
         this.tonight = new Sightings.Sight(begun.night().night(), begun.night().revision());
         this.results = results;
         this.out = out;
-        symptomsById = new LinkedHashMap<>(begun.symptoms());
+
         repetitions = new Repetitions(begun);
         known = new KnownBugs(listedIds);
         Stream.concat(earlier.all().stream(), begun.found().stream())
@@ -82,10 +83,6 @@ final class Violations {
     /// How often a violation was added.
     long sightings() {
         return sightings;
-    }
-
-    Map<String, List<Symptom>> symptoms() {
-        return symptomsById;
     }
 
     Repetitions repetitions() {
@@ -160,8 +157,8 @@ final class Violations {
         Judgement judgement = violation.judgement();
         addRecord(signature, plan, run);
         String report = directoryOf(run).map(ResultsSite::reportOf).orElse(null);
-        List<Symptom> symptoms =
-                new ArrayList<>(symptomsById.getOrDefault(signature.id(), List.of()));
+        Sightings seen = Objects.requireNonNull(found.get(signature.id()));
+        List<Symptom> symptoms = new ArrayList<>(seen.trail().symptoms());
         for (Finding finding : judgement.violated()) {
             for (BugId bug : BugId.allIn(plan, new Judgement(List.of(finding)))) {
                 Signature name = BugGroups.symptomOf(bug.toSignature());
@@ -172,7 +169,7 @@ final class Violations {
                 }
             }
         }
-        symptomsById.put(signature.id(), symptoms);
+        found.put(signature.id(), seen.with(seen.trail().showing(symptoms)));
     }
 
     private static String planName(Signature signature) {

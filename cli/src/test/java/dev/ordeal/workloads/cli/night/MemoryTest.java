@@ -8,11 +8,11 @@ import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Night.State;
 import dev.ordeal.results.night.Progress;
-import dev.ordeal.results.night.Progress.Symptom;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Sightings.Sight;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.night.Signatures;
+import dev.ordeal.results.night.Trail.Symptom;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ final class MemoryTest {
 
     private int goneAfter = 1;
     private String failOn = "new";
-    private final Map<String, List<Symptom>> symptoms = new HashMap<>();
+
     private final Map<String, Boolean> repetitions = new HashMap<>();
 
     private Memory after(Signatures before, Sightings... found) throws IOException {
@@ -47,15 +47,7 @@ final class MemoryTest {
         Night tonight = night(DATE.toString(), "", "sim", 10, 10);
         Absences absences = new Absences(List.of(), tonight);
         Progress progress =
-                new Progress(
-                        "",
-                        before,
-                        tonight,
-                        Map.of(),
-                        List.of(),
-                        List.of(found),
-                        symptoms,
-                        repetitions);
+                new Progress("", before, tonight, Map.of(), List.of(), List.of(found), repetitions);
         return new Memory(progress, absences, Suite.read(suite));
     }
 
@@ -153,8 +145,7 @@ final class MemoryTest {
     /// A bug whose runs have also broken these other rules.
     private Sightings seenWith(int runs, String rule, String... others) {
         Sightings bug = seen("seeds", runs, rule);
-        symptoms.put(
-                bug.signature().id(),
+        List<Symptom> symptoms =
                 Stream.concat(Stream.of(rule), Stream.of(others))
                         .map(name ->
                                 new Symptom(
@@ -162,8 +153,8 @@ final class MemoryTest {
                                         name,
                                         "run " + rule,
                                         null))
-                        .toList());
-        return bug;
+                        .toList();
+        return bug.with(bug.trail().showing(symptoms));
     }
 
     @Test
@@ -185,6 +176,12 @@ final class MemoryTest {
                 .contains("an acknowledged write was lost", "early answer");
         assertThat(seen.getFirst().details())
                 .hasFieldOrPropertyWithValue("command", "run early answer");
+
+        Signatures remembered = after(NOTHING, counter, early).signatures();
+        remembered.all().forEach(bug -> repetitions.put(bug.signature().id(), true));
+        assertThat(after(remembered).seen())
+                .extracting(Seen::state, Seen::group)
+                .containsExactly(tuple(State.GONE, leader), tuple(State.GONE, leader));
     }
 
     @Test
