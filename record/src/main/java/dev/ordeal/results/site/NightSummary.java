@@ -1,8 +1,11 @@
-package dev.ordeal.results.night;
+package dev.ordeal.results.site;
 
+import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Campaign;
 import dev.ordeal.results.night.Night.Details;
 import dev.ordeal.results.night.Night.Seen;
+import dev.ordeal.results.night.Sightings;
+import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.report.Markdown;
 import java.util.ArrayList;
 import java.util.List;
