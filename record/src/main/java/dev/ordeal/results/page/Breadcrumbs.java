@@ -74,7 +74,8 @@ public record Breadcrumbs(
             if (campaign != null) {
                 links.add(
                         HtmlPage.link(
-                                page + "#campaign-" + HtmlPage.urlEncode(campaign), campaign));
+                                page + "#campaign-" + HtmlPage.urlEncode(campaign),
+                                "campaign " + campaign));
             }
         }
         if (search != null) {

@@ -144,7 +144,8 @@ final class NightPage {
 
     private boolean isDuringNight(String time) {
         try {
-            OffsetDateTime moment = OffsetDateTime.parse(time);
+            // A night stores whole seconds.
+            OffsetDateTime moment = OffsetDateTime.parse(time).withNano(0);
             return !moment.isBefore(OffsetDateTime.parse(night.startedAt()))
                     && !moment.isAfter(OffsetDateTime.parse(night.endedAt()));
         } catch (DateTimeException unknown) {

@@ -28,7 +28,7 @@ function listing(top, files) {
     const [fresh, known, gone] = ["NEW", "KNOWN", "GONE"].map(bugs), outcome = outcomeOf(night);
     if (fresh.length) {
       const [since, ...others] = new Set(fresh.map((seen) => seen.details?.since.revision));
-      return plural(fresh.length, "new bug") + (since && !others.length ? ", first seen at revision " + revision(since) : "");
+      return plural(fresh.length, "new bug") + (since && !others.length ? ", seen since revision " + revision(since) : "");
     }
     if (outcome === "undecided") return "Undecided: no new bug was found, but not everything was tested";
     if (outcome === "failed") return "No new bug was found, but the night could not run all its tests";
@@ -74,7 +74,7 @@ function listing(top, files) {
   const runResult = (run) => [run.bug ? [el("span", { class: "badge plain" }, "planted: " + run.bug), " "] : [], el("span", { title: run.sentence }, run.verdict === "valid" ? run.sentence.split(":")[0] : run.sentence)].flat();
   const faultsInEffect = ({ figures }) => (figures ? Object.values(figures.effective).reduce((a, b) => a + b, 0) + " of " + figures.strikes : "–");
   const searches = (some) => table(null, ["Written", "Verdict", "Search", "Result", "Tries"], some.map(({ page, head, bugs }) => [
-    head.writtenAt.slice(0, 16).replace("T", " "), badge(head.verdict), link(page, head.name) || head.name,
+    head.writtenAt.slice(0, 16).replace("T", " "), badge(head.verdict === "valid" && bugs.length ? "known" : head.verdict), link(page, head.name) || head.name,
     el("div", {}, clip(head.sentence, 200), bugs.map((found) => el("div", {}, link(found.report, found.title) || found.title))),
     count(Object.values(head.tries).reduce((a, b) => a + b, 0)),
   ]), ["time", "", "text", "result", "number"]);

@@ -224,7 +224,7 @@ final class SitePageIT {
 
         try (BrowserTab tab = browser.tab(results.resolve("profile"))) {
             tab.open(NightPage.file(results, "2026-03-02"), 1400);
-            assertThat(tab.texts("h1")).containsExactly("1 new bug, first seen at revision bad2");
+            assertThat(tab.texts("h1")).containsExactly("1 new bug, seen since revision bad2");
             assertThat(tab.texts("#new .bug"))
                     .singleElement()
                     .asString()
