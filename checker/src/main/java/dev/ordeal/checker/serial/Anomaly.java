@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A result of a pair that no serial order has. It is identified by its [#site].
@@ -88,6 +90,21 @@ public record Anomaly(
 
     public boolean damagesData() {
         return !damagedField().equals(ANSWERS);
+    }
+
+    /// A note on the wrong fields that another anomaly with its site lacks, if that one is reported in its place.
+    public Optional<String> damageBeyond(Anomaly reported) {
+        Set<String> shown = reported.rows.stream().map(Row::field).collect(Collectors.toSet());
+        String further =
+                rows.stream()
+                        .map(Row::field)
+                        .filter(path -> !shown.contains(path))
+                        .distinct()
+                        .collect(Collectors.joining(", "));
+        return Optional.of(
+                        "%s: with %s, these fields were wrong too: %s"
+                                .formatted(site().inWords(), fault, further))
+                .filter(note -> !further.isEmpty());
     }
 
     /// `book + book (at the limit)`

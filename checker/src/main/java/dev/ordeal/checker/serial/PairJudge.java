@@ -199,6 +199,8 @@ final class PairJudge {
     /// The episode with the most wrong fields stands for the others.
     private Anomaly combined(List<Seen> equal) {
         equal.sort(Comparator.comparingInt(seen -> -seen.anomaly.rows().size()));
+        equal.forEach(
+                seen -> seen.anomaly.damageBeyond(equal.getFirst().anomaly).ifPresent(notes::add));
         boolean mayRecover = pair.isRetry() && !equal.getFirst().anomaly.cannotBeRepaired();
         long settledNanos = check.settleTime(mayRecover).toNanos();
         boolean isConfirmed =

@@ -249,6 +249,30 @@ final class SerialCheckTest {
     }
 
     @Test
+    void furtherDamageOfAnAnomalyWithTheSameSiteIsNamed() {
+        serial =
+                done ->
+                        new Reply(
+                                200,
+                                Map.of(
+                                        "n",
+                                        (long) done,
+                                        "money",
+                                        (long) done,
+                                        "views",
+                                        (long) done));
+
+        PairResult result =
+                result(() -> {
+                    race(200, 200, new Reply(200, Map.of("n", 1L, "money", 2L, "views", 1L))).run();
+                    log.begin();
+                    race(200, 200, new Reply(200, Map.of("n", 1L, "money", 1L, "views", 2L))).run();
+                });
+
+        assertThat(result.notes()).singleElement().asString().endsWith("wrong too: item/money");
+    }
+
+    @Test
     void anAnomalyIsReadBackFromJson() {
         Anomaly anomaly = result(race(200, 200, count(1))).anomalies().getFirst();
         ObjectMapper json = new ObjectMapper();

@@ -49,7 +49,7 @@ final class SerialSearchIT {
                 .contains(
                         sentence,
                         "HTTP 200 and HTTP 409",
-                        "accept: {redeem + redeem (identical): answers}");
+                        "accept: {redeem + redeem (distinct): answers}");
         assertThat(directory.resolve("results/latest/finding.md"))
                 .content()
                 .contains("It fails if a second `redeem` runs while the first is held up before")
@@ -103,7 +103,7 @@ final class SerialSearchIT {
                 .doesNotContain("take + take");
 
         assertThat(service.ordeal(1, "merge --results DIR/results"))
-                .contains("both accepted: after take + take", "4 passed, 1 violated");
+                .contains("take + take (at the limit): both accepted", "4 passed, 1 violated");
     }
 
     @Test

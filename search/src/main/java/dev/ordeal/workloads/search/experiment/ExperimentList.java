@@ -110,14 +110,20 @@ public final class ExperimentList {
     /// Adds or replaces a sighting. Its confirmation holds for all sightings of its bug, but its dismissal for no other: noise at one call may look
     /// like a real anomaly at another.
     public void update(Sighting changed) {
-        boolean isConfirmed =
-                Stream.concat(Stream.of(changed), ofBug(changed))
-                        .anyMatch(seen -> seen.status() == Status.CONFIRMED);
+        Sighting confirmed =
+                Stream.concat(ofBug(changed), Stream.of(changed))
+                        .filter(seen -> seen.status() == Status.CONFIRMED)
+                        .findFirst()
+                        .orElse(null);
         put(changed);
-        if (isConfirmed) {
-            ofBug(changed)
-                    .filter(Sighting::awaitsConfirmation)
-                    .forEach(other -> put(other.with(Status.CONFIRMED, "")));
+        if (confirmed == null) {
+            return;
+        }
+        for (Sighting open : ofBug(changed).filter(Sighting::awaitsConfirmation).toList()) {
+            put(open.with(Status.CONFIRMED, ""));
+            open.anomaly()
+                    .damageBeyond(confirmed.anomaly())
+                    .ifPresent(note -> remark(Account.Topic.NOTE, note));
         }
     }
 

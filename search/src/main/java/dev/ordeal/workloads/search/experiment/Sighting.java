@@ -48,7 +48,7 @@ public record Sighting(
         return anomaly.fullSentence()
                 + switch (status) {
                     case CONFIRMED -> "";
-                    case DISMISSED -> ". It is no finding, because " + reason;
+                    case DISMISSED -> ". This sighting does not count, because " + reason;
                     case UNCONFIRMED ->
                             reason.isEmpty()
                                     ? ". Resume the search to confirm it"

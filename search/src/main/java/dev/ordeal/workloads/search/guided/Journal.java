@@ -77,11 +77,13 @@ public final class Journal implements AutoCloseable {
     ///
     /// @param repeated the ids of its experiments, by their keys
     /// @param hidden the findings that a less specific id of a known bug has matched, in words
+    /// @param doubt null unless the run has also violated another check, and that did not repeat
     record Confirmation(
             Map<String, String> repeated,
             SerialLesson lesson,
             List<Discovery> discoveries,
-            List<String> hidden)
+            List<String> hidden,
+            SearchSummary.@Nullable Doubt doubt)
             implements Entry {}
 
     private final Path directory;

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
@@ -73,6 +74,8 @@ final class SearchCounts {
 
     void add(Journal.Confirmation confirmation) {
         discoveries.addAll(confirmation.discoveries());
+        Optional.ofNullable(confirmation.doubt())
+                .ifPresent(doubt -> doubts.merge(doubt.cause(), doubt, SearchSummary.Doubt::and));
     }
 
     /// A try with anomalies is violated if one of them was confirmed, and valid if all were dismissed.

@@ -147,7 +147,8 @@ public record SearchSummary(
     }
 
     private String tooFewVerdicts() {
-        if (count(ExitCode.VALID) + count(ExitCode.VIOLATED) == tries()) {
+        if (count(ExitCode.VALID) + count(ExitCode.VIOLATED) == tries()
+                || (doubts.isEmpty() && tries() < NEEDED.minTries())) {
             return "a verdict needs at least %s tries, but only %s finished: resume the search, or give it a longer --budget"
                     .formatted(NEEDED.minTries(), tries());
         }

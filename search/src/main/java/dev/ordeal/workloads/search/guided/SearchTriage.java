@@ -3,10 +3,12 @@ package dev.ordeal.workloads.search.guided;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.serial.SerialLesson;
 import dev.ordeal.workloads.session.ExitCode;
@@ -142,6 +144,7 @@ final class SearchTriage {
         Journal.Confirmation confirm(Scenario plan, Map<String, String> repeated, Path folder)
                 throws InterruptedException {
             SerialLesson lesson;
+            SearchSummary.Doubt doubt = null;
             try (SharedRecord record = new SharedRecord(plan, folder)) {
                 Outcome outcome = record.run(interrupt, listener::confirming);
                 lesson = SerialLesson.of(plan, outcome).orElseThrow();
@@ -168,16 +171,21 @@ final class SearchTriage {
                                                 List.of()),
                                 (bug, signature) -> listener.seenAgain(signature));
                 if (ofOthers == Novelty.UNCONFIRMED) {
-                    lesson =
-                            lesson.withProblem(
+                    Path file = folder.resolveSibling("confirmation-" + index + ".plan.json");
+                    Folders.write(file, PlanJson.write(plan));
+                    doubt =
+                            new SearchSummary.Doubt(
+                                    NOT_REPEATED,
                                     NOT_REPEATED
                                             + ": "
-                                            + others.getFirst().toSignature().violation());
+                                            + others.getFirst().toSignature().violation(),
+                                    1,
+                                    file.toString());
                 }
             } catch (ClusterException e) {
                 lesson = SerialLesson.NONE.withProblem(Failure.inOneLine(e));
             }
-            return new Journal.Confirmation(repeated, lesson, discoveries, hidden);
+            return new Journal.Confirmation(repeated, lesson, discoveries, hidden, doubt);
         }
 
         private void reportSerial(Violation violation, SharedRecord record) {

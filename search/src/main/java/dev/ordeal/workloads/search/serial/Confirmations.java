@@ -214,7 +214,7 @@ record Confirmations(ExperimentList list, Map<String, Interference> interference
                 list.update(
                         open.with(
                                 Status.DISMISSED,
-                                "an earlier build or release saw it, and today's experiments replace that one"));
+                                "it is from an earlier build or release, and today's results for its pair replace it"));
             }
         }
     }

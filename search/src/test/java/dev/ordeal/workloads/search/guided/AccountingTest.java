@@ -166,7 +166,8 @@ final class AccountingTest {
                                                 turn.experiments(),
                                                 answer(turn.episodes(), true),
                                                 List.of(),
-                                                List.of()))
+                                                List.of(),
+                                                null))
                                 .orElseGet(this::nextTry));
             }
         }
@@ -265,7 +266,7 @@ final class AccountingTest {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, Boolean.getBoolean("ordeal.nightly") ? 100 : 6);
+        return IntStream.range(0, Boolean.getBoolean("ordeal.nightly") ? 100 : 3);
     }
 
     @ParameterizedTest
