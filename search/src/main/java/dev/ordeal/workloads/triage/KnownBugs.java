@@ -47,6 +47,11 @@ public final class KnownBugs {
         }
     }
 
+    /// Those that are known now. A night adds each bug that it finds.
+    public Set<String> ids() {
+        return Set.copyOf(ids);
+    }
+
     public boolean contains(String id) {
         return ids.contains(id);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.workloads.search.serial.SerialSearch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -116,6 +117,14 @@ final class SerialSearchIT {
 
         assertThat(service.ordeal(1, "nightly DIR/suite.yaml --results DIR/results"))
                 .contains("lost update: after like + like");
+        assertThat(
+                        SearchPage.read(
+                                        Folders.list(directory.resolve("results/searches"))
+                                                .getFirst())
+                                .orElseThrow()
+                                .head()
+                                .verdict())
+                .isEqualTo("violated");
     }
 
     @Test

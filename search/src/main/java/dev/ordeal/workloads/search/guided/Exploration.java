@@ -63,7 +63,7 @@ public final class Exploration {
     private final Space space;
     private final Journal journal;
     private final Path results;
-    private final KnownBugs known;
+    private final Set<String> knownAtStart;
     private final Listener listener;
     private final GuidedPlans plans;
     private final SearchPageWriter page;
@@ -89,7 +89,7 @@ public final class Exploration {
         this.space = space.withShare(journal.share());
         this.journal = journal;
         this.results = results;
-        this.known = known;
+        knownAtStart = known.ids();
         this.listener = listener;
         plans = new GuidedPlans(this.space);
         page = SearchPageWriter.resuming(journal.directory(), results);
@@ -172,7 +172,8 @@ public final class Exploration {
     }
 
     private SearchSummary summary() {
-        return counts.summary(Reach.of(space, plans), bounds(), known, interrupt.isCancelled());
+        return counts.summary(
+                Reach.of(space, plans), bounds(), knownAtStart, interrupt.isCancelled());
     }
 
     private SearchBounds bounds() {

@@ -6,7 +6,6 @@ import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.search.experiment.Account;
 import dev.ordeal.workloads.search.experiment.Sighting;
 import dev.ordeal.workloads.session.ExitCode;
-import dev.ordeal.workloads.triage.KnownBugs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
@@ -122,7 +122,7 @@ final class SearchCounts {
     }
 
     SearchSummary summary(
-            Reach reach, SearchBounds bounds, KnownBugs known, boolean wasInterrupted) {
+            Reach reach, SearchBounds bounds, Set<String> known, boolean wasInterrupted) {
         Predicate<Discovery> isKnown =
                 found -> found.signature() != null && known.contains(found.signature().id());
         List<Integer> points =

@@ -32,7 +32,6 @@ import dev.ordeal.workloads.search.serial.SerialLesson;
 import dev.ordeal.workloads.search.serial.SerialSearch;
 import dev.ordeal.workloads.search.trace.Role;
 import dev.ordeal.workloads.session.ExitCode;
-import dev.ordeal.workloads.triage.KnownBugs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -225,8 +224,7 @@ final class AccountingTest {
         }
 
         SearchSummary summary() {
-            return counts.summary(
-                    Reach.of(space, plans), plans.bounds(space), new KnownBugs(List.of()), false);
+            return counts.summary(Reach.of(space, plans), plans.bounds(space), Set.of(), false);
         }
 
         @Override
