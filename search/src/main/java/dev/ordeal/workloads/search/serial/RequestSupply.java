@@ -24,7 +24,7 @@ final class RequestSupply {
     static final int MAX_REPETITIONS = 12;
 
     /// Most rate limits count the requests of a minute.
-    private static final long PACED_NANOS = 61_000_000_000L;
+    static final long PACED_NANOS = 61_000_000_000L;
 
     final SerialCheck check;
     private final DescribedWorkload workload;

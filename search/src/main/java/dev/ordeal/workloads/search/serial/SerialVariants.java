@@ -90,14 +90,16 @@ public final class SerialVariants {
                 today.addAll(faults.holds(pairing, true, ofB, ofA.nanos()));
             }
         }
+        RequestSupply supply = new RequestSupply(stored.spec());
+        // The search had met a rate limit.
+        if (stored.plan().episodes().getFirst().pauseNanos() == RequestSupply.PACED_NANOS) {
+            supply.slowDown();
+        }
         return today.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         stored.withEpisodes(
-                                SerialTry.confirming(
-                                                new RequestSupply(stored.spec()),
-                                                today,
-                                                /* isIrreversible= */ false)
+                                SerialTry.confirming(supply, today, /* isIrreversible= */ false)
                                         .episodes));
     }
 
