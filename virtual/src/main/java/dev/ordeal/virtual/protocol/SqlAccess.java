@@ -23,10 +23,12 @@ final class SqlAccess {
                                     + " LAG LEAD (FIRST|LAST)_VALUE CAST CONVERT COALESCE NULLIF IF IFNULL ISNULL GREATEST LEAST"
                                     + " ABS ROUND FLOOR CEIL(ING)? MOD POWER SQRT RAND(OM)? LOWER UPPER (CHAR_|OCTET_)?LENGTH"
                                     + " CONCAT(_WS)? SUBSTR(ING)? [LRB]?TRIM [LR]PAD LEFT RIGHT REPLACE POSITION LOCATE INSTR"
-                                    + " SPLIT_PART FORMAT FIELD FIND_IN_SET MD5 SHA[12] (UN)?HEX (EN|DE)CODE REGEXP_\\w+"
+                                    + " SPLIT_PART FORMAT FIELD FIND_IN_SET MD5 SHA[12] (UN)?HEX (EN|DE)CODE REGEXP_(REPLACE|LIKE|MATCH(ES)?)"
                                     + " NOW CURDATE (CURRENT|UNIX|UTC|CLOCK|STATEMENT)_TIMESTAMP EXTRACT YEAR MONTH DAY AGE"
                                     + " DATE(_ADD|_SUB|_FORMAT|_PART|_TRUNC|DIFF)? TIMESTAMP(DIFF)? TIMEZONE FROM_UNIXTIME"
-                                    + " JSONB?_\\w+ ARRAY_\\w+ ROW_TO_JSON TO_(JSONB?|CHAR|DATE|TIMESTAMP|TSVECTOR|TSQUERY)"
+                                    + " JSONB?_((BUILD_)?(OBJECT|ARRAY)|(OBJECT_?|ARRAY)?AGG|EXTRACT(_PATH(_TEXT)?)?|UNQUOTE|VALUE)"
+                                    + " JSONB?_(CONTAINS|SET|EACH|TYPEOF|ARRAY_(LENGTH|ELEMENTS(_TEXT)?)|(TO|POPULATE)_RECORD(SET)?)"
+                                    + " ARRAY_(AGG|LENGTH|APPEND|REMOVE|POSITION|TO_(JSON|STRING)) ROW_TO_JSON TO_(JSONB?|CHAR|DATE|TIMESTAMP|TSVECTOR|TSQUERY)"
                                     + " UNNEST CARDINALITY GENERATE_SERIES (GEN_RANDOM_)?UUID FOUND_ROWS ROW_COUNT LAST_INSERT_ID"
                                     + " CURRVAL LASTVAL VERSION DATABASE CURRENT_(SETTING|SCHEMAS?|DATABASE) SET_CONFIG")
                             .replace(' ', '|'));
@@ -189,7 +191,12 @@ final class SqlAccess {
                 && !insertTargets.contains(at)
                 // An alias with its columns, or a type with its size.
                 && !List.of("AS", "WITH", "RECURSIVE", ":").contains(word(at - 1))
-                && !HARMLESS_CALL.matcher(word(at)).matches();
+                && !isBuiltIn(at);
+    }
+
+    private boolean isBuiltIn(int at) {
+        return HARMLESS_CALL.matcher(word(at)).matches()
+                && (!word(at - 1).equals(".") || word(at - 2).equals("PG_CATALOG"));
     }
 
     private Optional<String> name(int at) {
