@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// The retest of a finding of the serial check: its plan, and then its pair at each call of today's program.
@@ -45,7 +46,7 @@ final class SerialTries implements RetestPlans {
         if (learned++ == 0) {
             SerialVariants.of(run.plan(), run.outcome()).ifPresent(plans::add);
         }
-        couldNotFail = whyItCouldNotFail(run);
+        couldNotFail = couldNotFail.or(() -> whyItCouldNotFail(run));
         run.outcome().judgement().findings().stream()
                 .filter(finding -> finding.check().equals(SerialCheck.NAME))
                 .forEach(finding -> {
@@ -63,6 +64,10 @@ final class SerialTries implements RetestPlans {
     }
 
     private Optional<String> whyItCouldNotFail(Try run) {
+        if (PairResult.allIn(run.outcome().judgement()).size() > 1) {
+            return Optional.of(
+                    "its plan has several pairs, and only the first was tried at today's calls. Search again with ordeal explore");
+        }
         return run.plan()
                 .spec()
                 .finalChecks()
@@ -94,10 +99,18 @@ final class SerialTries implements RetestPlans {
                         ? ", with the pair disturbed at each of today's calls"
                         : ", with the pair disturbed at %s of today's %s calls"
                                 .formatted(keys.size() - missed.size(), keys.size());
-        return Collections.disjoint(missed, SerialVariants.keysByMoment(plans.getFirst()).keySet())
+        Set<SerialVariants.Moment> ofFinding =
+                SerialVariants.keysByMoment(plans.getFirst()).keySet();
+        // If the call of the finding is gone, the bug may have moved to any other.
+        boolean isCovered =
+                keys.keySet().containsAll(ofFinding)
+                        ? Collections.disjoint(missed, ofFinding)
+                        : missed.isEmpty();
+        return isCovered
                 ? Optional.empty()
                 : Optional.of(
-                        "the program still makes the call of the finding, but the fault took no effect there");
+                        "the fault took no effect at %s of today's %s calls, and the bug may be there"
+                                .formatted(missed.size(), keys.size()));
     }
 
     @Override
