@@ -76,6 +76,11 @@ final class RequestSurvey {
                     lesson.samples().get(planned.keyOfReference(supply.upTo(request, Copy.FIRST)));
             if (sample == null) {
                 unpaired.put(request, "its references did not run: " + lesson.problem());
+            } else if (sample.trace().equals(StrikePoints.UNTRACED)) {
+                unpaired.put(
+                        request,
+                        "the survey had too many events to keep the calls of %s: search fewer operations at a time, with  without  under serial"
+                                .formatted(request.name()));
             } else if (!sample.effect().changedReads().isEmpty()
                     || (sample.effect().doubt().isEmpty() && limit(request) > 0)) {
                 samples.put(request, sample);

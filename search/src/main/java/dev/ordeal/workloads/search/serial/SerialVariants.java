@@ -61,7 +61,7 @@ public final class SerialVariants {
         Map<String, StrikePoints> traces = SerialLesson.traces(stored, outcome);
         StrikePoints ofA = trace(stored, traces, pairing.then(pairing.a())).orElse(null);
         StrikePoints ofB = trace(stored, traces, pairing.then(pairing.b())).orElse(null);
-        if (ofA == null || ofB == null) {
+        if (ofA == null || ofB == null || List.of(ofA, ofB).contains(StrikePoints.UNTRACED)) {
             return Optional.empty();
         }
         Interferences faults = new Interferences(stored.spec().services(), stored.spec().faults());

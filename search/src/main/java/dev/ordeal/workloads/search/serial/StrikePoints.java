@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 /// @param nanos how long it takes
 public record StrikePoints(List<Point> holds, List<Point> crashes, boolean writes, long nanos)
         implements Serializable {
+    /// For a request that came after its run had stopped keeping events.
+    static final StrikePoints UNTRACED = new StrikePoints(List.of(), List.of(), true, 0);
+
     private static final int HOLDS_PER_RANK = 12;
     private static final int CRASHES_PER_RANK = 6;
 
@@ -63,7 +66,7 @@ public record StrikePoints(List<Point> holds, List<Point> crashes, boolean write
                                 trace,
                                 step -> around.stream().allMatch(other -> other.has(step)),
                                 nanos))
-                .orElseGet(() -> new StrikePoints(List.of(), List.of(), true, nanos));
+                .orElse(UNTRACED);
     }
 
     /// Chooses among the steps of a trace.
