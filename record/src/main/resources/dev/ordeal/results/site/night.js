@@ -22,7 +22,7 @@
       : [state === "GONE" ? "no longer seen" : "not seen, but not yet known to be fixed"];
     return list.bug(violations, [
       [state === "GONE" ? "First seen" : "Since", since && [el("b", {}, list.sight(since)), lastWithout ? "; not seen at " + list.sight(lastWithout) : ""]],
-      ["This night", [...seen, failsJob && state === "KNOWN" ? "; it fails the job until it is fixed, or listed as known in the suite" : ""]],
+      ["This night", [...seen, failsJob && state === "KNOWN" ? "; it fails the job until it is fixed, or until you add its id under \"known\" in the suite file" : ""]],
     ]);
   }
   function showBugs(state, heading) {
@@ -60,7 +60,7 @@
         commands.length ? [el("code", {}, commands[0]), commands.length > 1 ? el("span", { class: "muted" }, " and " + plural(commands.length - 1, "variant")) : null] : `a campaign of the kind “${campaign.kind}”`,
         effective(campaign).map(([fault, n]) => `${count(n)}\u00a0×\u00a0${fault}`).join(", ")
           || [...new Set(searchesOf(campaign.tested).flatMap((search) => search.faults))].join(", ") || "none counted",
-        [list.verdicts((verdict) => campaign[verdict]) || "none", repeated ? el("div", { class: "muted" }, count(repeated) + " of them from earlier nights") : null],
+        [list.verdicts((verdict) => campaign[verdict]) || "none", repeated ? el("div", { class: "muted" }, count(repeated) + " of them repeated an earlier failure") : null],
         span(campaign.seconds * 1e9),
       ];
     }), ["text", "result", "text", "time", "number"]));
