@@ -513,7 +513,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <parameters>true</parameters>
-          <!-- Without the names of local variables, the JUnit extension with all its jars stays under 10 MB. -->
+          <!-- The names of local variables are left out, which makes the libraries smaller. -->
           <debuglevel>source,lines</debuglevel>
           <proc>none</proc>
           <compilerArgs>
