@@ -12,7 +12,7 @@ final class UsersStack {
 
     private static final Pattern NAMED_PROJECT =
             Pattern.compile(
-                    "docker\\W+compose(\\W+-f\\W+\\S+)*\\W+(-p|--project-name)\\W+(?!COMPOSE_PROJECT_NAME)\\w");
+                    "docker\\W+compose(\\W+?-[\\w-]++\\W++[\\w./-]++)*\\W+(-p|--project-name)\\W+(?!COMPOSE_PROJECT_NAME)\\w");
 
     private UsersStack() {}
 
@@ -44,12 +44,21 @@ final class UsersStack {
     }
 
     private static boolean entersNamedContainer(ProjectModel project, String program) {
-        return project.services().values().stream()
-                .map(service -> service.path("container_name").asText())
-                .filter(name -> !name.isEmpty())
+        return project.services().entrySet().stream()
+                .map(service ->
+                        containerPattern(
+                                service.getKey(),
+                                service.getValue().path("container_name").asText()))
                 .anyMatch(name ->
-                        Pattern.compile("docker\\W+exec\\b.*\\b" + Pattern.quote(name) + "\\b")
+                        Pattern.compile("docker\\W+(container\\W+)?exec\\b.*\\b" + name + "\\b")
                                 .matcher(program)
                                 .find());
+    }
+
+    /// Without a `container_name`, Compose calls a container `PROJECT-SERVICE-1`, or the same with underscores.
+    private static String containerPattern(String service, String containerName) {
+        return containerName.isEmpty()
+                ? "[a-z0-9_]+[-_]" + Pattern.quote(service) + "[-_]\\d+"
+                : Pattern.quote(containerName);
     }
 }

@@ -266,11 +266,16 @@ final class IsolationTest {
         for (String program :
                 List.of(
                         "docker exec -i db psql",
+                        "docker compose --env-file ./x -p shop exec db psql",
                         "run(['docker', 'compose', '-p', 'shop'])",
                         "docker-compose -f a.yml -p shop exec db psql")) {
             assertThatThrownBy(() -> refuseIfReachable(service, List.of(), program))
                     .hasMessageContaining("test.sh names a container or project");
         }
+        assertThatThrownBy(() ->
+                        refuseIfReachable("image: 'a'", List.of(), "docker exec my-shop-db-1 psql"))
+                .hasMessageContaining("test.sh names a container");
+        refuseIfReachable("image: 'a'", List.of(), "docker exec ${COMPOSE_PROJECT_NAME}-db-1 psql");
         refuseIfReachable(service, List.of(), "docker compose exec db psql -p 5432");
         refuseIfReachable(service, List.of(), "docker compose -p $COMPOSE_PROJECT_NAME ps");
     }
