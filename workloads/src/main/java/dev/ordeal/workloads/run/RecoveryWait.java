@@ -91,8 +91,9 @@ final class RecoveryWait {
                             // tried.
                             awaitsOverdue = answered;
                             long waited = answered ? load.nanos() - beganNanos : 0;
-                            lostNanos += waited;
-                            return load.waitFor(Math.min(waited, MAX_REST_NANOS));
+                            long rest = Math.min(waited, MAX_REST_NANOS);
+                            lostNanos += waited + rest;
+                            return load.waitFor(rest);
                         });
         return recovered;
     }

@@ -98,8 +98,8 @@ final class BurstsTest {
 
         time.runUntil(recovered);
         assertThat(List.of(10_000, 10_001)).allMatch(at -> wait.admitsOperation(at * MILLI));
-        assertThat(wait.needsMoreLoad(4_900 * MILLI)).isTrue();
-        assertThat(wait.needsMoreLoad(5_000 * MILLI)).isFalse();
+        assertThat(wait.needsMoreLoad(9_900 * MILLI)).isTrue();
+        assertThat(wait.needsMoreLoad(10_000 * MILLI)).isFalse();
     }
 
     @Test
