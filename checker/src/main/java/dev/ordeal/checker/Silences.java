@@ -50,6 +50,7 @@ public final class Silences {
     private final FaultPeriods faults;
     private final boolean isOverloaded;
     private final long loadNanos;
+    private final long endNanos;
     private final List<Gap> gaps = new ArrayList<>();
 
     private Silences(
@@ -61,6 +62,7 @@ public final class Silences {
         long ended = Math.min(history.enteredNanos(RunPhase.HEAL), history.endNanos());
         long began = Math.min(history.enteredNanos(RunPhase.LOAD), ended);
         loadNanos = ended - began;
+        endNanos = ended;
         LongStream.Builder answers = LongStream.builder().add(ended);
         LongStream.Builder unanswered = LongStream.builder();
         for (Operation operation : history.operations()) {
@@ -158,13 +160,14 @@ public final class Silences {
                 .sum();
     }
 
-    /// A failover only explains a silence if it had ended before the next disruption, and if the machine did not slow it down.
+    /// A failover only explains a silence if it ended within the load and before the next disruption, and if the machine did not slow it down.
     private long explainedUntil(Gap gap) {
         List<Period> causes = causesOf(gap);
         long lifted = causes.stream().mapToLong(Period::toNanos).max().orElse(gap.fromNanos);
         boolean isFailover =
                 !isOverloaded
-                        && causes.stream().anyMatch(Period::disrupts)
+                        && !causes.isEmpty()
+                        && gap.toNanos < endNanos
                         && faults.during(gap.fromNanos, gap.toNanos).stream()
                                 .filter(Period::disrupts)
                                 .allMatch(causes::contains);
@@ -172,7 +175,9 @@ public final class Silences {
     }
 
     private List<Period> causesOf(Gap gap) {
-        return faults.during(gap.fromNanos - MIN_NANOS, gap.fromNanos + MIN_NANOS);
+        return faults.during(gap.fromNanos - MIN_NANOS, gap.fromNanos + MIN_NANOS).stream()
+                .filter(Period::disrupts)
+                .toList();
     }
 
     /// Only if there is a silence.

@@ -76,6 +76,8 @@ final class SilencesTest {
         "a trickle of answers,             n1 n2 n3, n1,    kill,  10,  20,  30,  31,  undecided",
         "an election after each fault,     n1 n2 n3, n1,    kill,  10,  40,  30,  40,  valid",
         "a failover of half a minute,      n1 n2 n3, n1,    kill,  10,  400, 310, 400, valid",
+        "a failover that never ends,       n1 n2 n3, n1,    kill,  10,  400, 400, 400, undecided",
+        "a long clock fault,               n1 n2 n3, n1,    clock, 350, 400, 350, 400, undecided",
         "a clock needs no failover,        n1 n2 n3, n1,    clock, 10,  400, 310, 400, undecided",
         "a primary without a successor,    n1 n2 n3, n1,    kill,  90,  100, 92,  100, valid",
         "no majority,                      n1 n2 n3, n1 n2, kill,  90,  100, 290, 300, valid",
