@@ -122,6 +122,10 @@ public record Sightings(
                 .map(file -> file.split("/", 3)[1]);
     }
 
+    public boolean hasLatestSeed(long seed) {
+        return !seeds.isEmpty() && seeds.getLast() == seed;
+    }
+
     public Sightings with(Trail other) {
         return new Sightings(
                 signature, campaign, sentence, count, smallest, seeds, violations, other);

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param passed whether such a repetition has passed since the bug was last seen
 /// @param records the names of the first recorded run that showed it, and of the latest ones
 /// @param symptoms all that went wrong in its runs, in the last night that saw it
+/// @param arguments those of `ordeal run` with which its latest seed showed it; empty for other kinds of campaign
 public record Trail(
         @Nullable Sight since,
         @Nullable Sight lastWithout,
@@ -24,7 +25,8 @@ public record Trail(
         String repeatedOn,
         boolean passed,
         List<String> records,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Symptom> symptoms) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Symptom> symptoms,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> arguments) {
 
     /// A violation in a run, which need not have an id of its own.
     ///
@@ -44,11 +46,12 @@ public record Trail(
         }
         records = List.copyOf(kept);
         symptoms = List.copyOf(symptoms);
+        arguments = List.copyOf(arguments);
     }
 
     /// That of one sighting.
     public static Trail of(boolean triaged, List<String> records) {
-        return new Trail(null, null, triaged, "", false, records, List.of());
+        return new Trail(null, null, triaged, "", false, records, List.of(), List.of());
     }
 
     /// After a later sighting.
@@ -56,19 +59,40 @@ public record Trail(
         List<String> all =
                 Stream.concat(records.stream(), later.records.stream()).distinct().toList();
         return new Trail(
-                since, lastWithout, triaged || later.triaged, repeatedOn, false, all, symptoms);
+                since,
+                lastWithout,
+                triaged || later.triaged,
+                repeatedOn,
+                false,
+                all,
+                symptoms,
+                later.arguments.isEmpty() ? arguments : later.arguments);
     }
 
     public Trail showing(List<Symptom> others) {
-        return new Trail(since, lastWithout, triaged, repeatedOn, passed, records, others);
+        return new Trail(
+                since, lastWithout, triaged, repeatedOn, passed, records, others, arguments);
+    }
+
+    public Trail withArguments(List<String> others) {
+        return new Trail(
+                since, lastWithout, triaged, repeatedOn, passed, records, symptoms, others);
     }
 
     public Trail appeared(Sight night, @Nullable Sight nightBefore) {
-        return new Trail(night, nightBefore, triaged, repeatedOn, passed, records, symptoms);
+        return new Trail(
+                night, nightBefore, triaged, repeatedOn, passed, records, symptoms, arguments);
     }
 
     public Trail repeated(String night, boolean hasPassed) {
         return new Trail(
-                since, lastWithout, triaged, night, passed || hasPassed, records, symptoms);
+                since,
+                lastWithout,
+                triaged,
+                night,
+                passed || hasPassed,
+                records,
+                symptoms,
+                arguments);
     }
 }

@@ -45,7 +45,15 @@ public record Retention(int runs, Duration age, long bytes, boolean violated, in
             Set<String> ofNights,
             OffsetDateTime now,
             ToLongFunction<Run> size) {
-        Predicate<Run> mustStay = run -> needed.contains(run.name()) || isProtected(run, now);
+        Predicate<Run> isSurplus =
+                run ->
+                        perBug > 0
+                                && ofNights.contains(run.name())
+                                && run.summary().verdict().equals("violated");
+        Predicate<Run> mustStay =
+                run ->
+                        needed.contains(run.name())
+                                || (isProtected(run, now) && !isSurplus.test(run));
         // For the limits to hold, the runs that must stay have to be counted first.
         List<Run> ordered =
                 perBug == 0
@@ -59,11 +67,8 @@ public record Retention(int runs, Duration age, long bytes, boolean violated, in
         for (Run run : ordered) {
             long itsBytes = bytes == Long.MAX_VALUE ? 0 : size.applyAsLong(run);
             boolean over = kept >= runs || keptBytes + itsBytes > bytes || isOlder(run, now, age);
-            boolean isSurplus =
-                    perBug > 0
-                            && ofNights.contains(run.name())
-                            && run.summary().verdict().equals("violated");
-            if ((over || isSurplus) && !mustStay.test(run)) {
+
+            if ((over || isSurplus.test(run)) && !mustStay.test(run)) {
                 deleted.add(run);
             } else {
                 kept++;

@@ -60,10 +60,19 @@ final class RetentionTest {
 
     @Test
     void perBugDeletesTheOtherViolatedRunsAndCountsTheKeptOnesFirst() {
-        assertThat(deleted(new Retention(99, Retention.ALL.age(), Long.MAX_VALUE, true, 3)))
+        assertThat(deleted(new Retention(99, Retention.ALL.age(), Long.MAX_VALUE, false, 3)))
                 .containsExactly("violated");
-        assertThat(deleted(new Retention(99, Retention.ALL.age(), 30, true, 3), "violated", "old"))
+        assertThat(deleted(new Retention(99, Retention.ALL.age(), 30, false, 3), "violated", "old"))
                 .containsExactly("today", "killed", "no-time");
+    }
+
+    @Test
+    void perBugSparesAViolationThatNoNightFound() {
+        Retention none = new Retention(0, Duration.ZERO, 0, false, 3);
+        assertThat(none.deleted(RUNS, Set.of(), Set.of(), NOW, run -> 10))
+                .extracting(Run::name)
+                .contains("old")
+                .doesNotContain("violated");
     }
 
     @Test

@@ -78,6 +78,10 @@ final class Memory {
         String id = bug.signature().id();
         String subject =
                 "%s: %s (%s)".formatted(bug.campaign(), id, Secrets.KNOWN.masked(bug.title()));
+        if (suite.campaigns().stream().noneMatch(campaign -> campaign.name().equals(bug.campaign()))
+                && absences.lastTested(bug) != null) {
+            notes.add(subject + " is still open, but the suite no longer has its campaign");
+        }
         boolean isUnproven = absences.awaitsRepetition(bug);
         if (isUnproven) {
             notes.add(
@@ -98,6 +102,10 @@ final class Memory {
             announce(bug, State.GONE, 0);
         } else if (!isUnproven) {
             notes.add(subject + " did not recur, which does not yet prove that it is gone");
+            // On real nodes, one repetition may pass by chance.
+            if (!bug.trail().triaged() && !absences.lasts(bug) && suite.failsOn(id, State.KNOWN)) {
+                announce(bug, State.KNOWN, 0);
+            }
         }
     }
 }

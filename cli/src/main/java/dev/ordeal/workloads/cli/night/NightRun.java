@@ -64,8 +64,7 @@ final class NightRun {
         switch (campaign.kind()) {
             case SIM -> new SimulatedRuns(violations, triage).search(turn);
             case PLANS -> new StoredPlans(violations, triage, results, out).search(turn);
-            case RUN ->
-                    new RecordedRuns(turn, triage, violations.repetitions(), results, out).search();
+            case RUN -> new RecordedRuns(turn, triage, violations, results, out).search();
             case EXPLORE ->
                     new ExploredRuns(violations, triage, results, night, shard, out).search(turn);
             case SCOREBOARD, BOARD -> boards.search(turn);

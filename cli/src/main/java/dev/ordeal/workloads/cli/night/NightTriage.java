@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.cli.night;
 
+import dev.ordeal.checker.FaultCounts;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.night.Sightings;
@@ -137,7 +138,9 @@ final class NightTriage {
         Signature signature = remembered.signature();
         Violation again = Violation.of(BugId.of(signature), plan, judgement).orElse(null);
         turn.tested().countRepeated();
-        violations.repetitions().note(remembered, isComplete && again == null);
+        violations
+                .repetitions()
+                .note(remembered, isComplete && again == null && couldShow(done, signature));
         if (again == null) {
             report(turn, plan, judgement, null, command);
             return;
@@ -154,6 +157,13 @@ final class NightTriage {
                 .shrinkIfPossible(plan, bug)
                 .ifPresent(shrunk ->
                         keepIfSmaller(signature, new Triaged.Known(shrunk.violation(), signature)));
+    }
+
+    /// Whether a fault of the plan struck, and the check of the bug decided. The earliest releases stored other names for their checks.
+    private static boolean couldShow(Try replay, Signature bug) {
+        return (bug.needs().isEmpty() || replay.hasTested(bug.check()))
+                && (replay.plan().strikes().isEmpty()
+                        || FaultCounts.of(replay.outcome().history()).struck() > 0);
     }
 
     /// Stores the plan of a finding, unless its bug already has one that is as small. The story belongs to the plan, so it needs a record.

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.night;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.nemesis.system.InvalidSystemException;
+import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.report.RunSummary;
 import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.cli.run.RunCommand;
@@ -20,6 +21,8 @@ import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.sim.Coverage;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,6 +41,7 @@ final class RecordedRuns {
 
     private final Turn turn;
     private final NightTriage triage;
+    private final Violations violations;
     private final Repetitions repetitions;
     private final Path results;
     private final PrintWriter out;
@@ -45,10 +49,11 @@ final class RecordedRuns {
     private final Map<List<String>, Integer> failuresInARow = new ConcurrentHashMap<>();
 
     RecordedRuns(
-            Turn turn, NightTriage triage, Repetitions repetitions, Path results, PrintWriter out) {
+            Turn turn, NightTriage triage, Violations violations, Path results, PrintWriter out) {
         this.turn = turn;
         this.triage = triage;
-        this.repetitions = repetitions;
+        this.violations = violations;
+        this.repetitions = violations.repetitions();
         this.results = results;
         this.out = out;
         combinations = turn.campaign().combinations();
@@ -78,7 +83,19 @@ final class RecordedRuns {
     }
 
     /// The first seed of a night has its date, so that each night begins with another combination.
+    /// An old seed gets the combination that is closest to the one in which it failed, because the suite may have changed since.
     private List<String> combination(long seed) {
+        for (Sightings bug : repetitions.due(turn.campaign())) {
+            List<String> failed = bug.trail().arguments();
+            if (bug.hasLatestSeed(seed) && !failed.isEmpty()) {
+                return combinations.contains(failed)
+                        ? failed
+                        : Collections.max(
+                                combinations,
+                                Comparator.comparingLong(
+                                        words -> words.stream().filter(failed::contains).count()));
+            }
+        }
         return combinations.get(Math.floorMod(seed + seed / Nights.SEEDS, combinations.size()));
     }
 
@@ -135,6 +152,10 @@ final class RecordedRuns {
         int inARow = failuresInARow.merge(combination, 1, Integer::sum);
         turn.count(ExitCode.FAILED);
         turn.tested().addUndecided(failed.why, command(arguments(failed.plan.spec().seed())));
+        // The attempt counts as the bug's turn, so that other bugs get theirs.
+        repetitions.due(turn.campaign()).stream()
+                .filter(bug -> bug.hasLatestSeed(failed.plan.spec().seed()))
+                .forEach(bug -> repetitions.note(bug, false));
         if (inARow == Search.MAX_FAILURES) {
             turn.warn(
                     "%s failed %s times in a row and was left out: %s",
@@ -166,5 +187,6 @@ final class RecordedRuns {
             measured.effective().forEach(turn::countEffective);
         }
         triage.report(turn, judged.plan, judgement, judged.run, command(arguments(seed)));
+        violations.noteArguments(turn.campaign(), seed, combination(seed));
     }
 }

@@ -128,7 +128,7 @@ record Suite(
         Retention usual = Retention.ALL;
         long bytes = gigabytes.map(it -> it * GIGABYTE).orElse(usual.bytes());
         Duration age = days.map(Duration::ofDays).orElse(usual.age());
-        return new Retention(runs.orElse(usual.runs()), age, bytes, perBug > 0, perBug);
+        return new Retention(runs.orElse(usual.runs()), age, bytes, false, perBug);
     }
 
     private static Known known(Section section) {

@@ -80,6 +80,14 @@ final class Violations {
         return found.values().stream().flatMap(bug -> bug.recordsByValue().stream()).toList();
     }
 
+    /// Remembers the arguments of a run for the bugs that it has just shown.
+    void noteArguments(Campaign campaign, long seed, List<String> arguments) {
+        found.replaceAll((id, bug) ->
+                bug.campaign().equals(campaign.name()) && bug.hasLatestSeed(seed)
+                        ? bug.with(bug.trail().withArguments(arguments))
+                        : bug);
+    }
+
     /// How often a violation was added.
     long sightings() {
         return sightings;

@@ -75,7 +75,10 @@ final class NightlyCommandTest {
                 .extracting(Seen::id, Seen::state)
                 .containsExactly(tuple(seen.id(), State.KNOWN));
 
-        assertThat(night("2026-03-03", ", rate: 2000, keys: 1")).isZero();
+        assertThat(night("2026-03-03", ", rate: [10, 20, 30, 40, 2000], keys: 1")).isZero();
+        assertThat(summary("2026-03-03").campaigns().getFirst().tested().commands().getLast())
+                .as("the old seed keeps its options")
+                .contains("--rate 2000");
         assertThat(summary("2026-03-03").signatures())
                 .extracting(Seen::id, Seen::state)
                 .containsExactly(tuple(seen.id(), State.GONE));
