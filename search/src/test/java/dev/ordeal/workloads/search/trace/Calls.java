@@ -2,9 +2,9 @@ package dev.ordeal.workloads.search.trace;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.nemesis.system.TestedSystem.Port;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.nemesis.system.TestedSystem.Port;
 import dev.ordeal.virtual.protocol.Access;
 import dev.ordeal.virtual.protocol.ConnectionDecoder;
 import dev.ordeal.virtual.protocol.Decoded;
