@@ -98,6 +98,7 @@ public final class Exploration {
         }
         triage = new SearchTriage(plans.planner, results, known, listener, page, interrupt);
         journal.replay(this::replay);
+        plans.serial().ifPresent(SerialSearch::resume);
         if (hasTriesOfEarlierRelease && plans.application().isPresent()) {
             listener.note(
                     "note: an earlier release began this search. Its findings stay, but its experiments are repeated");

@@ -4,6 +4,7 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.record.RunDirectory;
@@ -152,6 +153,13 @@ final class SearchPageWriter {
 
     void count(SearchPage.Tested ofTry) {
         tested = tested.plus(ofTry);
+    }
+
+    /// Takes a confirmation, which gives the serial check the verdict that its try lacked.
+    void countChecks(Outcome confirmation) {
+        Map<String, SearchPage.Count> checks = new TreeMap<>(testedBy(confirmation).checks());
+        checks.keySet().retainAll(Set.of(SerialCheck.NAME));
+        count(new SearchPage.Tested(0, checks, Map.of(), Map.of(), StatusCounts.NONE, Map.of()));
     }
 
     void explain(Confirmed finding) {

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.night.Signature;
@@ -148,6 +149,7 @@ final class SearchTriage {
             try (SharedRecord record = new SharedRecord(plan, folder)) {
                 Outcome outcome = record.run(interrupt, listener::confirming);
                 lesson = SerialLesson.of(plan, outcome).orElseThrow();
+                page.countChecks(outcome);
                 List<BugId> others = new ArrayList<>();
                 for (BugId bug : BugId.allIn(plan, outcome.judgement())) {
                     if (bug.check().equals(SerialCheck.NAME)) {
@@ -191,9 +193,22 @@ final class SearchTriage {
         private void reportSerial(Violation violation, SharedRecord record) {
             BugId bug = violation.bug();
             Signature signature = match(violation).orElse(null);
-            if (signature != null && !signature.equals(bug.toSignature())) {
+            // An id names only the first wrong field, so it may hide damage in others.
+            Anomaly anomaly = violation.anomaly().orElseThrow();
+            List<String> further =
+                    anomaly.rows().stream()
+                            .map(Anomaly.Row::field)
+                            .filter(field ->
+                                    !field.equals(anomaly.field())
+                                            && !field.equals(anomaly.damagedField()))
+                            .distinct()
+                            .toList();
+            if (signature != null && (!signature.equals(bug.toSignature()) || !further.isEmpty())) {
                 hidden.add(
-                        "known as %s: %s (%s)".formatted(signature.id(), bug.symptom(), bug.id()));
+                        "known as %s: %s (%s)".formatted(signature.id(), bug.symptom(), bug.id())
+                                + (further.isEmpty()
+                                        ? ""
+                                        : "; also wrong: " + String.join(", ", further)));
             }
             report(
                     bug,

@@ -4,6 +4,7 @@ import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.checker.serial.PairResult;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.workloads.search.experiment.ExperimentList;
+import dev.ordeal.workloads.search.experiment.ListedExperiment;
 import dev.ordeal.workloads.search.experiment.ListedExperiment.State;
 import dev.ordeal.workloads.search.experiment.Sighting;
 import dev.ordeal.workloads.search.experiment.Sighting.Status;
@@ -203,19 +204,30 @@ record Confirmations(ExperimentList list, Map<String, Interference> interference
                 .toList();
     }
 
-    /// Dismisses those of them whose pair has been tested at all of today's calls.
+    /// Dismisses those of them whose pair has been compared at all of today's calls. A fix may have left no call at which to strike.
     void dismissReplaced() {
         for (Sighting open : withoutExperiment()) {
-            if (interferences.keySet().stream()
-                    .map(list::get)
-                    .noneMatch(experiment ->
-                            experiment.subject().equals(open.anomaly().pair())
-                                    && experiment.state() == State.PENDING)) {
-                list.update(
-                        open.with(
-                                Status.DISMISSED,
-                                "it is from an earlier build or release, and today's results for its pair replace it"));
-            }
+            Optional<ListedExperiment> missing =
+                    interferences.keySet().stream()
+                            .map(list::get)
+                            .filter(experiment ->
+                                    experiment.subject().equals(open.anomaly().pair()))
+                            .filter(experiment ->
+                                    experiment.state() == State.PENDING
+                                            || experiment.state() == State.NOT_COMPARABLE)
+                            .findFirst();
+            list.update(
+                    missing.isPresent()
+                            ? open.with(Status.UNCONFIRMED, missing.get().reason())
+                            : open.with(
+                                    Status.DISMISSED,
+                                    "it is from an earlier build or release, and its pair has no experiment left to run today"));
         }
+    }
+
+    void allowAnotherAttempt() {
+        list.sightings().stream()
+                .filter(seen -> seen.attempts() >= MAX_ATTEMPTS)
+                .forEach(seen -> list.update(seen.afterAttempts(MAX_ATTEMPTS - 1)));
     }
 }

@@ -310,6 +310,11 @@ public final class SerialSearch {
         }
     }
 
+    /// Gives each open anomaly another attempt, since the machine may have spoiled the earlier ones.
+    public void resume() {
+        confirmations.allowAnotherAttempt();
+    }
+
     /// The run that would confirm the gravest open anomalies; empty if none is due. Asking changes nothing.
     public Optional<Turn> nextConfirmation() {
         return confirmations.next(supply).map(SerialTry::turn);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.workloads.search.experiment.EarlierSearches;
 import dev.ordeal.workloads.search.experiment.ExperimentList;
+import dev.ordeal.workloads.search.experiment.Sighting;
 import dev.ordeal.workloads.search.serial.ModelService.Behaviour;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -135,6 +136,27 @@ final class SerialSearchTest {
                 .singleElement()
                 .asString()
                 .contains("item/n is 1", "did not show it");
+    }
+
+    @Test
+    void anAnomalyAtACallOfAnEarlierBuildStaysOpenUntilItsPairIsCompared() throws IOException {
+        at(LIKES, 0, Behaviour.ELUSIVE);
+        search();
+        earlier =
+                new EarlierSearches(
+                        1,
+                        Map.of(),
+                        List.of(
+                                Sighting.of(
+                                        "a renamed call",
+                                        "",
+                                        earlier.unconfirmed().getFirst().anomaly())));
+
+        at(LIKES, 0, Behaviour.MISSED);
+        assertThat(search().whyUndecided()).contains("item/n is 1", "never came");
+
+        at(LIKES, 0, Behaviour.CORRECT);
+        assertThat(search().whyUndecided()).isEmpty();
     }
 
     @Test
