@@ -120,7 +120,7 @@ public record Anomaly(
     /// Its sentence with all that tells it from other anomalies, for where no table follows.
     public String fullSentence() {
         String sentence = sentence(pairWithVariant());
-        return damagedField().equals(field)
+        return damagedField().equals(field) || sentence.contains(damagedField() + " is ")
                 ? sentence
                 : "%s; %s is %s".formatted(sentence, damagedField(), rows.get(1).cells.getLast());
     }

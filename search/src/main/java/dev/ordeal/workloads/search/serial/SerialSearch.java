@@ -160,7 +160,18 @@ public final class SerialSearch {
             }
             batch = larger;
         }
-        return batch;
+        // A small rest of the rank is no reason for another start.
+        int rank = batch.getFirst().rank();
+        List<Interference> wholeRank =
+                groups.values().stream()
+                        .flatMap(List::stream)
+                        .takeWhile(one -> one.rank() == rank)
+                        .toList();
+        boolean hasSmallRest =
+                kind == Kind.RACE
+                        && wholeRank.size() > batch.size()
+                        && SerialTry.size(wholeRank) <= EPISODES_PER_TRY * 3 / 2;
+        return hasSmallRest ? wholeRank : batch;
     }
 
     private Turn screening(List<Interference> batch) {
