@@ -46,7 +46,7 @@ public final class SharedRecord implements AutoCloseable {
     public SharedRecord(Scenario plan, Path folder) {
         this.plan = plan;
         this.folder = folder;
-        session = Session.begin(plan, folder).ofSearch().unlisted();
+        session = Session.begin(plan, folder).ofSearch().withoutReports();
     }
 
     /// Runs the plan. A try has shown its anomalies before, so this is their repetition in a new process.

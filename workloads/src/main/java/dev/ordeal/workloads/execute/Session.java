@@ -80,6 +80,7 @@ public final class Session {
     private ClusterFactory clusters = LiveClusters::create;
     private boolean isAdapted;
     private boolean listsItself = true;
+    private boolean writesReports = true;
 
     /// The system whose nodes run; null: they are simulated, or do not run yet.
     private volatile @Nullable TestedSystem system;
@@ -178,6 +179,12 @@ public final class Session {
     public Session unlisted() {
         listsItself = false;
         return this;
+    }
+
+    /// For a record of which only copies are reported. A report of a large application can take a minute.
+    public Session withoutReports() {
+        writesReports = false;
+        return unlisted();
     }
 
     /// Makes a run in virtual time serve as a try, too: it has an [#outcome], and the caller publishes or deletes its record.
@@ -311,12 +318,18 @@ public final class Session {
     /// Judges the record. After a cancellation it takes seconds, so that a large record may be undecided; `check` judges it again.
     JudgedRun judge(Cancellation cancellation) {
         if (cancellation.isCancelled()) {
-            return JudgedRun.run(directory, null, new Judge(), HASTY);
+            return judge(HASTY);
         }
         Cancellation.Registration stop = cancellation.onCancel(Thread.currentThread()::interrupt);
         try (stop) {
-            return JudgedRun.run(directory, null, new Judge(), Bounds.defaults());
+            return judge(Bounds.defaults());
         }
+    }
+
+    private JudgedRun judge(Bounds bounds) {
+        return writesReports
+                ? JudgedRun.run(directory, null, new Judge(), bounds)
+                : JudgedRun.withoutReports(directory, new Judge(), bounds);
     }
 
     void writeFacts(long originNanos) {

@@ -65,6 +65,16 @@ public record JudgedRun(
         return reported(directory, run, judgement(directory, run, judge, bounds), page);
     }
 
+    /// Judges a run from its record, and writes nothing.
+    public static JudgedRun withoutReports(RunDirectory directory, Judge judge, Bounds bounds) {
+        RunRecord run = record(directory);
+        Judgement judgement = judgement(directory, run, judge, bounds);
+        Thread.interrupted();
+        String sentence = judgement.verdict().sentence();
+        return new JudgedRun(
+                judgement, run.history().size(), List.of(), sentence, sentence, List.of(), null);
+    }
+
     /// The same for a run that was judged before, perhaps by somebody else. It [keeps the findings][StoredFindings] of checks that do not run.
     public static JudgedRun again(
             RunDirectory directory, @Nullable Path page, Judge judge, Bounds bounds) {
@@ -111,9 +121,9 @@ public record JudgedRun(
                 : judgement;
     }
 
-    /// Writes the reports again, with the notes that the record has now.
+    /// Writes the reports again, if it has any, with the notes that the record has now.
     public JudgedRun reportedAgain(RunDirectory directory) {
-        return reported(directory, record(directory), judgement, null);
+        return report == null ? this : reported(directory, record(directory), judgement, null);
     }
 
     private static JudgedRun reported(
