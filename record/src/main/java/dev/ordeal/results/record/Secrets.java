@@ -142,6 +142,12 @@ public final class Secrets {
     private static final int MIN_KEY_IN_PATH = 20;
     private static final int MAX_LABEL = 100;
 
+    private static final long MAX_CACHED_CHARACTERS =
+            Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 32);
+
+    /// The memory that an entry of the cache needs beside its text.
+    private static final int CHARACTERS_PER_ENTRY = 80;
+
     private final Set<String> values = new HashSet<>();
     private final Set<String> publicNames = new HashSet<>();
 
@@ -156,9 +162,19 @@ public final class Secrets {
 
     private final BitSet firstCharacters = new BitSet();
 
+    /// The results of [#masked] since the last new secret. An application repeats its statements, and the findings of one run report the
+    /// same traffic.
+    private Map<String, String> cache = new HashMap<>();
+
+    private long cachedCharacters;
+
     /// Overrides the guess for variables, fields, parameters and headers with this name. Call it before their values are added.
     public synchronized void declare(String name, boolean isSecret) {
-        if (declared.put(name.toLowerCase(Locale.ROOT), isSecret) == null && isSecret) {
+        Boolean earlier = declared.put(name.toLowerCase(Locale.ROOT), isSecret);
+        if (earlier == null || earlier != isSecret) {
+            clearCache();
+        }
+        if (earlier == null && isSecret) {
             declaredPlaces.add(
                     Pattern.compile(
                             "(?i)(?<![\\w-])"
@@ -175,11 +191,13 @@ public final class Secrets {
         Boolean isSecret = declared.get(name.toLowerCase(Locale.ROOT));
         if (isSecret != null) {
             if (isSecret) {
-                values.add(value);
+                add(value);
                 maskEverywhere(value);
             }
         } else if (PUBLIC_NAME.matcher(name).matches()) {
-            publicNames.add(value);
+            if (publicNames.add(value)) {
+                clearCache();
+            }
             addLabelled(value); // `DATABASE` may also be a URL or a connection string.
         } else if (isSecret(name, value)) {
             add(value);
@@ -246,8 +264,11 @@ public final class Secrets {
     }
 
     public synchronized void add(String value) {
-        if (values.add(value) && isDistinctive(value)) {
-            maskEverywhere(value);
+        if (values.add(value)) {
+            clearCache();
+            if (isDistinctive(value)) {
+                maskEverywhere(value);
+            }
         }
     }
 
@@ -266,8 +287,11 @@ public final class Secrets {
                         value.replace("'", "''"),
                         URLEncoder.encode(value, UTF_8))) {
             firstCharacters.set(form.charAt(0));
-            byPrefix.computeIfAbsent(form.substring(0, MIN_DISTINCTIVE), prefix -> new HashSet<>())
-                    .add(form);
+            if (byPrefix.computeIfAbsent(
+                            form.substring(0, MIN_DISTINCTIVE), prefix -> new HashSet<>())
+                    .add(form)) {
+                clearCache();
+            }
         }
     }
 
@@ -277,7 +301,20 @@ public final class Secrets {
 
     /// Masks the known values, and whatever else is in the place of a credential.
     public synchronized String masked(String text) {
-        return replaceInPlaces(withoutDistinctive(text), value -> MASK);
+        if (cachedCharacters > MAX_CACHED_CHARACTERS) {
+            clearCache();
+        }
+        return cache.computeIfAbsent(
+                text,
+                first -> {
+                    cachedCharacters += text.length() + CHARACTERS_PER_ENTRY;
+                    return replaceInPlaces(withoutDistinctive(text), value -> MASK);
+                });
+    }
+
+    private void clearCache() {
+        cache = new HashMap<>();
+        cachedCharacters = 0;
     }
 
     /// Masks only known values. This is for output that includes our own help and advice, where `password: …` is no secret.

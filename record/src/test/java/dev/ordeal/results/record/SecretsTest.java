@@ -136,4 +136,17 @@ final class SecretsTest {
         assertThat(secrets.withoutKnownValues("write password: TEXT, not password=box"))
                 .isEqualTo("write password: TEXT, not password=***");
     }
+
+    @Test
+    void aTextIsMaskedAnewAfterEachNewSecret() {
+        Secrets growing = new Secrets();
+        String text = "x7Gq2LmP9z pin=4711";
+        assertThat(growing.masked(text)).isEqualTo(text);
+
+        growing.add("x7Gq2LmP9z");
+        assertThat(growing.masked(text)).isEqualTo("*** pin=4711");
+
+        growing.declare("pin", true);
+        assertThat(growing.masked(text)).isEqualTo("*** pin=***");
+    }
 }
