@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -35,6 +36,9 @@ public final class Silences {
 
     /// On an overloaded machine, one silence of this length spoils the run, however long its load went on afterwards.
     private static final long STALL_NANOS = 15 * SECOND;
+
+    /// So do shorter ones that add up to this, and to a quarter of the load.
+    private static final long TOTAL_STALL_NANOS = 10 * SECOND;
 
     /// A single operation may have gone to the one node that was down.
     private static final int MIN_UNANSWERED = 2;
@@ -116,10 +120,7 @@ public final class Silences {
 
     /// Whether the system was silent for most of the time in which it could have answered, or an overload stalled it.
     boolean dominate() {
-        if (isOverloaded
-                && gaps.stream()
-                        .anyMatch(gap ->
-                                faults.availableNanos(gap.fromNanos, gap.toNanos) >= STALL_NANOS)) {
+        if (isOverloaded && hasStalled()) {
             return true;
         }
         long answeringNanos = loadNanos - silentNanos();
@@ -132,10 +133,22 @@ public final class Silences {
         return coverMostOfLoad() && unexplainedNanos() - electionsNanos > answeringNanos;
     }
 
+    private boolean hasStalled() {
+        LongSummaryStatistics stalls = stalls();
+        return stalls.getMax() >= STALL_NANOS
+                || stalls.getSum() >= Math.max(TOTAL_STALL_NANOS, loadNanos / 4);
+    }
+
+    /// Of each silence, the time in which the faults allowed an answer.
+    private LongSummaryStatistics stalls() {
+        return gaps.stream()
+                .mapToLong(gap -> faults.availableNanos(gap.fromNanos, gap.toNanos))
+                .summaryStatistics();
+    }
+
     /// Whether the reader of a valid verdict should know about them.
     boolean areNotable() {
-        return coverMostOfLoad()
-                || (isOverloaded && gaps.stream().anyMatch(gap -> gap.nanos() >= MIN_TOTAL_NANOS));
+        return coverMostOfLoad() || (isOverloaded && stalls().getMax() >= MIN_TOTAL_NANOS);
     }
 
     /// Whether it was silent for most of the load, perhaps rightly.

@@ -143,4 +143,14 @@ final class SilencesTest {
                 .contains("the longest silence")
                 .doesNotContain("lacks");
     }
+
+    @Test
+    void shortStallsOfAnOverloadedMachineAddUp() {
+        isOverloaded = true;
+
+        assertThat(run((time, f) -> time % 200 > 120).undecidedReason())
+                .contains(UndecidedReason.MOSTLY_SILENT);
+        assertThat(run((time, f) -> time > 120 && time < 200).verdict())
+                .isInstanceOf(Verdict.Valid.class);
+    }
 }
