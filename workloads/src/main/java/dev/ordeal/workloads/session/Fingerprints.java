@@ -7,6 +7,7 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -29,11 +30,18 @@ final class Fingerprints {
     }
 
     private static String ofContent(byte[] content) {
-        CRC32 crc = new CRC32();
         int length = Math.min(END_BYTES, content.length);
-        crc.update(content, 0, length);
-        crc.update(content, content.length - length, length);
-        return shortened(crc.getValue() + content.length);
+        return ofEnds(
+                Arrays.copyOf(content, length),
+                Arrays.copyOfRange(content, content.length - length, content.length),
+                content.length);
+    }
+
+    private static String ofEnds(byte[] head, byte[] tail, long size) {
+        CRC32 crc = new CRC32();
+        crc.update(head);
+        crc.update(tail);
+        return shortened(crc.getValue() + size);
     }
 
     private static Optional<String> ofSavedFile(File file) {
@@ -41,14 +49,12 @@ final class Fingerprints {
             return Optional.empty();
         }
         try (RandomAccessFile content = new RandomAccessFile(file, "r")) {
-            CRC32 crc = new CRC32();
-            byte[] end = new byte[(int) Math.min(END_BYTES, content.length())];
-            for (long from : new long[] {0, content.length() - end.length}) {
-                content.seek(from);
-                content.readFully(end);
-                crc.update(end);
-            }
-            return Optional.of(shortened(crc.getValue() + content.length()));
+            byte[] head = new byte[(int) Math.min(END_BYTES, content.length())];
+            byte[] tail = new byte[head.length];
+            content.readFully(head);
+            content.seek(content.length() - tail.length);
+            content.readFully(tail);
+            return Optional.of(ofEnds(head, tail, content.length()));
         } catch (IOException e) {
             return Optional.empty();
         }
