@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -205,8 +206,13 @@ public record Night(
 
     /// The violations that occurred in the same runs. New groups come first, and each begins with its worst violation.
     public List<List<Seen>> groups() {
+        return groupsOf(signatures);
+    }
+
+    /// Keeps the order of the violations.
+    public static List<List<Seen>> groupsOf(Collection<Seen> violations) {
         return List.copyOf(
-                signatures.stream()
+                violations.stream()
                         .collect(
                                 Collectors.groupingBy(
                                         Seen::group, LinkedHashMap::new, Collectors.toList()))

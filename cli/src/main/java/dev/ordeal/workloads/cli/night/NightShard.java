@@ -111,11 +111,7 @@ record NightShard(Night night, SortedMap<String, JsonNode> searches) {
                                                 first.issue(),
                                                 first.group(),
                                                 first.details())));
-        Map<String, List<Night.Seen>> groups = new LinkedHashMap<>();
-        for (Night.Seen seen : byId.values()) {
-            groups.computeIfAbsent(seen.group(), first -> new ArrayList<>()).add(seen);
-        }
-        groups.values().forEach(group -> print(group, out));
+        Night.groupsOf(byId.values()).forEach(group -> print(group, out));
     }
 
     /// Prints a group of violations in the list at the end of a night.
