@@ -2,6 +2,7 @@ package dev.ordeal.checker.serial;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// What an episode is to the serial check. In all but references, the last two requests are the pair, and earlier ones prepare it.
@@ -23,6 +24,9 @@ public enum Purpose {
 
     /// Reads the key of an earlier episode again, after late work had its time.
     LATE_READS;
+
+    /// The labels of the episodes that test a pair.
+    public static final Set<String> TEST_LABELS = Set.of(RACE.label(), RETRY.label());
 
     /// The label of such an episode in plans and histories.
     public String label() {

@@ -28,7 +28,6 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /// A recorded run that confirms several anomalies of the serial check with one start of the system.
@@ -36,8 +35,6 @@ import java.util.function.Consumer;
 /// Each finding gets a copy in which the other races and retries are labelled as warm-ups, which the check does not judge. Labels have no
 /// effect on a run, so the copy is exactly what a replay of its plan records, and it shows only that finding.
 public final class SharedRecord implements AutoCloseable {
-    private static final Set<String> JUDGED = Set.of(Purpose.RACE.label(), Purpose.RETRY.label());
-
     private final Scenario plan;
     private final Path folder;
     private final Session session;
@@ -66,7 +63,8 @@ public final class SharedRecord implements AutoCloseable {
         List<Episode> episodes =
                 plan.plan().episodes().stream()
                         .map(episode ->
-                                JUDGED.contains(episode.purpose()) && !keys.contains(episode.key())
+                                Purpose.TEST_LABELS.contains(episode.purpose())
+                                                && !keys.contains(episode.key())
                                         ? episode.withPurpose(Purpose.WARM_UP.label())
                                         : episode)
                         .toList();
@@ -113,7 +111,7 @@ public final class SharedRecord implements AutoCloseable {
     }
 
     private static String withLabel(String line, List<Episode> episodes) throws IOException {
-        if (JUDGED.stream().noneMatch(line::contains)) {
+        if (Purpose.TEST_LABELS.stream().noneMatch(line::contains)) {
             return line;
         }
         JsonNode event = StoredJson.JSON.readTree(line);

@@ -43,9 +43,7 @@ public final class SerialVariants {
 
     private static Stream<Episode> tests(Scenario plan) {
         return plan.plan().episodes().stream()
-                .filter(episode ->
-                        List.of(Purpose.RACE.label(), Purpose.RETRY.label())
-                                .contains(episode.purpose()));
+                .filter(episode -> Purpose.TEST_LABELS.contains(episode.purpose()));
     }
 
     /// The plan that would confirm an anomaly at any of these calls.
