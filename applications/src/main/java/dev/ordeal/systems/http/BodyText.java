@@ -20,7 +20,7 @@ import java.util.zip.InflaterInputStream;
 
 /// Decodes the body of a response: first its `Content-Encoding`, then its characters.
 public final class BodyText {
-    static final int MAX_BYTES = 16 << 20;
+    public static final int MAX_BYTES = 16 << 20;
 
     private static final Pattern CHARSET =
             Pattern.compile("(?i);\\s*charset\\s*=\\s*\"?([\\w.:-]+)");

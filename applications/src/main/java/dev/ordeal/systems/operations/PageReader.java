@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.ResponseLog;
+import dev.ordeal.systems.http.BodyText;
 import dev.ordeal.systems.http.HttpSession;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,7 @@ final class PageReader {
     private static final int MAX_EQUAL_PAGES = 10;
 
     /// All rows are kept in memory and in the history, so a list has the same limit as a single response.
-    private static final int MAX_BYTES = 16 << 20;
+    private static final int MAX_BYTES = BodyText.MAX_BYTES;
 
     /// What servers answer to a page beyond the end.
     private static final List<Integer> BEYOND_THE_END = List.of(400, 404, 416);
