@@ -220,6 +220,8 @@ class NodeFailureTest {
                             + assertion("reachability", "a snapshot is sent", true, false, false)
                             + assertion("reachability", "no way here", false, true, false));
             await(cluster, () -> failures.size() == 3);
+            // The watch thread reports failures, but only this call writes expected.json.
+            loop.runUntil(cluster.lookAtNodes());
         }
         assertThat(failures)
                 .filteredOn(failure -> failure.excuse().isEmpty())
@@ -248,6 +250,8 @@ class NodeFailureTest {
             loop.runUntil(cluster.heal(kill));
             tell(N1, "assert", assertion("always", "late", true, true, false));
             await(cluster, () -> !failures.isEmpty());
+            // The watch thread reports failures, but only this call writes expected.json.
+            loop.runUntil(cluster.lookAtNodes());
         }
         assertThat(Files.readString(folder.resolve("expected.json")))
                 .contains("early\\\" (raft.go:12, step)\":true", "late");
