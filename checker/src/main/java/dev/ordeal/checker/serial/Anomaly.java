@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A result of a pair that no serial order has. It is identified by its [#site].
 ///
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
 /// @param operations the indexes of that episode's pair, and of the last read of the field
 /// @param headings of the columns: two serial results, and what happened
 /// @param rows the fields that differ
+/// @param contradiction null in the files of 0.3.0
 public record Anomaly(
         String pair,
         Variant variant,
@@ -38,7 +40,8 @@ public record Anomaly(
         String fault,
         List<Integer> operations,
         List<String> headings,
-        List<Row> rows)
+        List<Row> rows,
+        @Nullable Contradiction contradiction)
         implements Serializable {
     /// A verdict that was read from its file has the anomalies as maps.
     static final ObjectMapper JSON =
@@ -67,6 +70,12 @@ public record Anomaly(
 
     /// A field, with a cell for each heading.
     public record Row(String field, List<String> cells) implements Serializable {}
+
+    /// What happened, against what serial requests do.
+    ///
+    /// @param words for the sentence, after the name of the pair
+    /// @param elements the objects of the list that is wrong, each as a JSON text
+    public record Contradiction(String words, List<String> elements) implements Serializable {}
 
     /// Those that violate the check.
     public static List<Anomaly> allIn(Judgement judgement) {
@@ -119,10 +128,7 @@ public record Anomaly(
 
     /// Its sentence with all that tells it from other anomalies, for where no table follows.
     public String fullSentence() {
-        String sentence = sentence(pairWithVariant());
-        return damagedField().equals(field) || sentence.contains(damagedField() + " is ")
-                ? sentence
-                : "%s; %s is %s".formatted(sentence, damagedField(), rows.get(1).cells.getLast());
+        return sentence(pairWithVariant());
     }
 
     /// What 0.3.0 made the id of a bug of. Those ids still match, so the wording must not change.
@@ -135,34 +141,14 @@ public record Anomaly(
     }
 
     private String sentence(String requests) {
-        List<String> cells = rows.getFirst().cells();
-        int matching = cells.indexOf(cells.get(2));
-        Optional<Row> contradicting =
-                rows.stream()
-                        .filter(row -> !row.cells.get(matching).equals(row.cells.get(2)))
-                        .findFirst();
-        if (contradicting.isPresent()) {
-            return "%s: after %s, %s is %s and %s is %s, but serial requests never give both"
-                    .formatted(
-                            kind.words(),
-                            requests,
-                            field,
-                            cells.get(2),
-                            contradicting.get().field,
-                            contradicting.get().cells.get(2));
-        }
-        String serial =
-                cells.get(0).equals(cells.get(1))
-                        ? cells.get(0)
-                        : cells.get(0) + " or " + cells.get(1);
-        return "%s: after %s, %s %s %s, but serial requests give %s"
+        return "%s: %s %s, %s"
                 .formatted(
                         kind.words(),
+                        pair.contains(" + ") ? "in" : "after",
                         requests,
-                        field.equals(ANSWERS) ? "the answers" : field,
-                        field.equals(ANSWERS) ? "are" : "is",
-                        cells.get(2),
-                        serial);
+                        contradiction == null
+                                ? field + " is " + rows.getFirst().cells.getLast()
+                                : contradiction.words);
     }
 
     /// The line under `serial` with which the user tolerates it.
@@ -181,6 +167,16 @@ public record Anomaly(
 
     Anomaly seenOn(List<String> allKeys, boolean confirmed) {
         return new Anomaly(
-                pair, variant, field, kind, confirmed, allKeys, fault, operations, headings, rows);
+                pair,
+                variant,
+                field,
+                kind,
+                confirmed,
+                allKeys,
+                fault,
+                operations,
+                headings,
+                rows,
+                contradiction);
     }
 }

@@ -11,13 +11,10 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Compares the reads of one episode with all serial executions that could explain its answers.
 final class Mismatch {
-    private static final int MAX_CELL = 200;
-
     private final Pair pair;
     private final References references;
     private final KeyHistory episode;
@@ -42,14 +39,12 @@ final class Mismatch {
     Optional<Anomaly> anomaly() {
         List<List<Sent>> explaining = orders().stream().filter(this::hasSameSuccesses).toList();
         if (explaining.isEmpty() && !accepted.contains(SerialCheck.ANSWERS)) {
-            List<Row> rows = new ArrayList<>(List.of(answers()));
-            rows.addAll(rows(differences(orders())));
-            return Optional.of(anomaly(Kind.BOTH_ACCEPTED, rows));
+            return Optional.of(anomaly(Kind.BOTH_ACCEPTED, differences(orders())));
         }
         List<Field> fields = differences(explaining.isEmpty() ? orders() : explaining);
         return fields.isEmpty()
                 ? Optional.empty()
-                : Optional.of(anomaly(kind(fields.getFirst()), rows(fields)));
+                : Optional.of(anomaly(kind(fields.getFirst()), fields));
     }
 
     /// A request that did not succeed may count or not.
@@ -178,48 +173,51 @@ final class Mismatch {
                 : Kind.WRONG_STATE;
     }
 
-    private List<Row> rows(List<Field> fields) {
-        List<State> columns =
-                Stream.concat(pair.shown().stream().map(references::after), Stream.of(state))
-                        .toList();
-        return fields.stream()
-                .map(field ->
-                        new Row(
-                                field.path(),
-                                columns.stream().map(column -> cell(column, field)).toList()))
-                .toList();
+    /// Adds a field for each shown result that agrees with the episode in all of these, since a table of them would show no contradiction.
+    private List<Field> againstBothResults(List<Field> fields) {
+        List<Field> all = new ArrayList<>(fields);
+        for (List<Actor> sequence : pair.shown()) {
+            NavigableSet<Field> differing = differences(references.after(sequence));
+            if (!all.isEmpty() && all.stream().noneMatch(differing::contains)) {
+                differing.stream().min(mostTellingFirst()).ifPresent(all::add);
+            }
+        }
+        return all;
     }
 
-    private String cell(State column, Field field) {
-        if (field.aspect() == Aspect.LENGTH) {
-            int lists = column.at(field).size();
-            return lists > 1
-                    ? "%s elements in %s lists".formatted(column.length(field), lists)
-                    : "a list of " + column.length(field);
-        }
-        List<String> values = column.at(field);
-        if (values.isEmpty()) {
-            return field.aspect() == Aspect.STATUS ? "found" : "absent";
-        }
-        String text = values.size() == 1 ? values.getFirst() : values.toString();
-        text = SerialKeys.renamed(text, SerialKeys.COMMON_KEY, episode.key());
-        return text.length() > MAX_CELL ? text.substring(0, MAX_CELL) + "…" : text;
-    }
-
-    private Row answers() {
+    private static Row answers(List<KeyHistory> serial, KeyHistory episode) {
         return new Row(
                 SerialCheck.ANSWERS,
-                Stream.concat(
-                                pair.shown().stream().map(order -> references.of(order).getFirst()),
-                                Stream.of(episode))
-                        .map(shown ->
-                                Stream.of(shown.first(), shown.second())
-                                        .map(Sent::answerText)
-                                        .collect(Collectors.joining(" and ")))
+                Stream.concat(serial.stream(), Stream.of(episode))
+                        .map(shown -> answer(shown.first()) + " and " + answer(shown.second()))
                         .toList());
     }
 
-    private Anomaly anomaly(Kind kind, List<Row> rows) {
+    /// A status alone does not tell a success from a refusal.
+    private static String answer(Sent sent) {
+        return switch (sent.answer()) {
+            case DONE -> "done";
+            case REFUSED -> sent.status() < 300 ? "refused" : "refused (" + sent.answerText() + ")";
+            case ERROR, NONE -> sent.answerText();
+        };
+    }
+
+    private Anomaly anomaly(Kind kind, List<Field> differing) {
+        List<Field> fields = againstBothResults(differing);
+        List<KeyHistory> serial =
+                pair.shown().stream().map(order -> references.of(order).getFirst()).toList();
+        Cells cells =
+                new Cells(
+                        Stream.concat(
+                                        pair.shown().stream().map(references::after),
+                                        Stream.of(state))
+                                .toList(),
+                        episode.key());
+        List<Row> rows = new ArrayList<>();
+        if (kind == Kind.BOTH_ACCEPTED) {
+            rows.add(answers(serial, episode));
+        }
+        fields.forEach(field -> rows.add(new Row(field.path(), cells.of(field))));
         List<Integer> operations = new ArrayList<>();
         operations.add(episode.first().operation().index());
         operations.add(episode.second().operation().index());
@@ -236,6 +234,7 @@ final class Mismatch {
                 episode.fault(),
                 operations,
                 pair.headings(),
-                rows);
+                rows,
+                new Headline(pair, episode, serial, cells).of(fields));
     }
 }

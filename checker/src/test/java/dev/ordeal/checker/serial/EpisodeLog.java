@@ -7,6 +7,7 @@ import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.Result;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,12 @@ final class EpisodeLog {
         static Reply of(int status) {
             return new Reply(status, null);
         }
+    }
+
+    /// A check without exceptions, which waits for no late work.
+    static SerialCheck check(List<SerialCheck.Request> requests, List<String> reads) {
+        return new SerialCheck(
+                requests, List.of(), reads, List.of(), false, false, false, List.of(), Map.of());
     }
 
     /// Begins an episode on a fresh key.

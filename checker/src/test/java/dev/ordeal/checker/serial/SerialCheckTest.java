@@ -210,7 +210,7 @@ final class SerialCheckTest {
         assertThat(anomaly.isConfirmed()).isTrue();
         assertThat(anomaly.sentence())
                 .isEqualTo(
-                        "lost update: after add + add, item/count is 1, but serial requests give 2");
+                        "lost update: in add + add, the same request was sent twice, both succeeded, and item/count is 1. One at a time, it is 2");
         assertThat(anomaly.rows())
                 .containsExactly(new Anomaly.Row("item/count", List.of("2", "2", "1")));
         assertThat(anomaly.acceptingLine())
@@ -298,31 +298,6 @@ final class SerialCheckTest {
         assertThat(result(race(200, 200, page.apply(1))).anomalies().getFirst().rows())
                 .map(Anomaly.Row::field)
                 .containsExactly("item/slug", "item/link");
-    }
-
-    @Test
-    void aMixtureOfBothOrdersIsToldWithTwoFields() {
-        List<Anomaly.Row> rows =
-                List.of(
-                        new Anomaly.Row("item/body", List.of("b", "a", "b")),
-                        new Anomaly.Row("item/note", List.of("b", "a", "b")),
-                        new Anomaly.Row("item/title", List.of("b", "a", "a")));
-        Anomaly anomaly =
-                new Anomaly(
-                        "edit + edit",
-                        Variant.DISTINCT,
-                        "item/body",
-                        Anomaly.Kind.WRONG_STATE,
-                        true,
-                        List.of(),
-                        "",
-                        List.of(),
-                        List.of(),
-                        rows);
-
-        assertThat(anomaly.sentence())
-                .endsWith(
-                        "item/body is b and item/title is a, but serial requests never give both");
     }
 
     @Test
@@ -519,7 +494,7 @@ final class SerialCheckTest {
 
         assertThat(judge(retry(count(5), 409, count(5))).verdict().sentence())
                 .isEqualTo(
-                        "half done: after interrupted add, item/count is 5, but serial requests give 10 or 20");
+                        "half done: after interrupted add, the retry was refused, and item/count is 5. Without the fault, it is 10 or 20");
     }
 
     @Test
@@ -561,7 +536,7 @@ final class SerialCheckTest {
                 };
 
         assertThat(judge(chargesAgainLater).verdict().sentence())
-                .startsWith("duplicate: after interrupted add, outside/charges");
+                .containsSubsequence("duplicate: after interrupted add", "outside/charges");
     }
 
     @Test
@@ -577,6 +552,6 @@ final class SerialCheckTest {
 
         assertThat(judge(chargesTwice).verdict().sentence())
                 .isEqualTo(
-                        "duplicate: after interrupted add, outside/charges is a list of 2, but serial requests give a list of 1");
+                        "duplicate: after interrupted add, the retry was refused, and outside/charges has 2 entries. Without the fault, it has 1");
     }
 }

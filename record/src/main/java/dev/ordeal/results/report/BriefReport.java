@@ -50,7 +50,7 @@ final class BriefReport {
         lines.addAll(evidence(run, violated.getFirst(), MAX_LINES - lines.size() - end.size()));
         lines.addAll(end);
         // The rows belong to the sentence, which would wrap over as many lines with them.
-        RowTable.of(FindingCard.evidence(run)).ifPresent(table -> lines.addAll(1, table.lines()));
+        RowTable.of(run).ifPresent(table -> lines.addAll(1, table.lines()));
         return lines.stream()
                 .map(line -> Printable.line(line) + "\n")
                 .collect(Collectors.joining());

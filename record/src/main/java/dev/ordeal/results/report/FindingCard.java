@@ -32,7 +32,7 @@ record FindingCard(
                         new FindingCard(
                                 run.facts().map(RunFacts::system).orElse(""),
                                 sentence(run),
-                                RowTable.of(evidence(run)).or(() -> operations(run)).orElse(null),
+                                RowTable.of(run).or(() -> operations(run)).orElse(null),
                                 cause,
                                 run.requestLanes()
                                         .map(lanes -> lanes.page().withoutFolded())

@@ -94,7 +94,7 @@ final class ReportSections {
                 .map(cause ->
                         new CauseWithRows(
                                 cause,
-                                RowTable.of(FindingCard.evidence(run)).orElse(null),
+                                RowTable.of(run).orElse(null),
                                 run.requestLanes().map(RequestLanes::isShort).orElse(true)));
     }
 

@@ -22,13 +22,26 @@ record RowTable(List<String> columns, List<List<String>> rows, int more) {
     private static final int MAX_COLUMNS = 8;
     private static final int MAX_CELL = 60;
 
+    /// Those of the chosen violation.
+    static Optional<RowTable> of(ReportedRun run) {
+        return run.serialEpisode()
+                .map(episode -> episode.anomaly().contradiction())
+                .flatMap(contradiction ->
+                        of(contradiction.elements(), contradiction.elements().size()))
+                .or(() -> of(FindingCard.evidence(run)));
+    }
+
     static Optional<RowTable> of(Evidence evidence) {
-        OffendingRows offending = evidence.rows();
-        List<JsonNode> rows = PageData.first(rowsOf(evidence), MAX_ROWS);
-        if (offending == null || rows.isEmpty()) {
+        return Optional.ofNullable(evidence.rows()).flatMap(rows -> of(rows.first(), rows.count()));
+    }
+
+    /// @param first some of the rows, each as a JSON text
+    private static Optional<RowTable> of(List<String> first, int count) {
+        List<JsonNode> rows = first.stream().limit(MAX_ROWS).map(RowTable::parsed).toList();
+        if (rows.isEmpty()) {
             return Optional.empty();
         }
-        int more = offending.count() - rows.size();
+        int more = count - rows.size();
         if (!rows.stream().allMatch(row -> row.isObject() && !row.isEmpty())) {
             return Optional.of(
                     new RowTable(

@@ -81,7 +81,7 @@ public final class TextReport {
         TextReport report = new TextReport(run.history(), run::otherWriters, run::caller);
         report.line(verdict.label().toUpperCase(Locale.ROOT) + ": " + FindingCard.sentence(run));
         run.cause()
-                .flatMap(any -> RowTable.of(FindingCard.evidence(run)))
+                .flatMap(any -> RowTable.of(run))
                 .ifPresent(table -> table.lines().forEach(report::line));
         run.facts().ifPresent(facts -> facts.reservations().forEach(report::note));
         warnings(judgement).forEach(report::line);

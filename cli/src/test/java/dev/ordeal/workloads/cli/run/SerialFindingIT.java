@@ -42,7 +42,7 @@ final class SerialFindingIT {
                                 1,
                                 "explore operations --system DIR/ordeal.yaml --faults hold --seed 1 --tries 3 --results DIR/results"))
                 .containsPattern(
-                        "VIOLATED.*lost update: after add . add.*a list of 1, but serial requests give a list of 2");
+                        "VIOLATED.*lost update: in add . add.*list has 1 entry. One at a time, it has 2");
         faulty.ordeal(0, "keep DIR/results/latest DIR/race.json");
         assertThat(directory.resolve("race.json")).content().contains("\"exposure\"", "CHANGED");
         Path finding = directory.resolve("results/latest").toRealPath();

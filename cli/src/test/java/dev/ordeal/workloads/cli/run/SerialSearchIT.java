@@ -44,12 +44,12 @@ final class SerialSearchIT {
     @Test
     void aRaceIsFoundCheckedKeptAndRetestedAtTheCallsOfToday() throws IOException {
         DescribedService service = generate(3, "voucher");
-        String sentence = "both accepted: after redeem + redeem";
+        String sentence = "both accepted: in redeem + redeem";
 
         assertThat(service.ordeal(1, EXPLORE + "--tries 8"))
                 .contains(
                         sentence,
-                        "HTTP 200 and HTTP 409",
+                        "done and refused (HTTP 409)",
                         "accept: {redeem + redeem (distinct): answers}");
         assertThat(directory.resolve("results/latest/finding.md"))
                 .content()
@@ -116,7 +116,7 @@ final class SerialSearchIT {
                         .formatted(directory.resolve("ordeal.yaml")));
 
         assertThat(service.ordeal(1, "nightly DIR/suite.yaml --results DIR/results"))
-                .contains("lost update: after like + like");
+                .contains("lost update: in like + like");
         assertThat(
                         SearchPage.read(
                                         Folders.list(directory.resolve("results/searches"))

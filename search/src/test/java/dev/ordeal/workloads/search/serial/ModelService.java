@@ -186,7 +186,8 @@ public final class ModelService {
                 "",
                 List.of(),
                 List.of(),
-                List.of(new Anomaly.Row(field, List.of("2", "2", "1"))));
+                List.of(new Anomaly.Row(field, List.of("2", "2", "1"))),
+                null);
     }
 
     private List<String> with(List<Episode> tests, Behaviour... wanted) {

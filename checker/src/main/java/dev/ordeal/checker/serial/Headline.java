@@ -1,0 +1,174 @@
+package dev.ordeal.checker.serial;
+
+import dev.ordeal.checker.serial.Field.Aspect;
+import dev.ordeal.checker.serial.KeyHistory.Answer;
+import dev.ordeal.checker.serial.KeyHistory.Sent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Says how an episode contradicts the two serial results that its report shows. It quotes a serial result only with a field in which
+/// that differs from what happened.
+///
+/// @param serial a reference for each of the two results
+/// @param cells of these results, and of the episode
+record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells cells) {
+    /// @param fields those that differ, the most telling first
+    Anomaly.Contradiction of(List<Field> fields) {
+        List<Field> quoted = contradicting(fields);
+        Optional<DamagedList> list = quoted.stream().findFirst().flatMap(this::listOf);
+        List<String> happened = new ArrayList<>(List.of(outcome()));
+        List<String> otherwise = new ArrayList<>(refusal().stream().toList());
+        if (quoted.size() == 1
+                && list.filter(one -> isTooLong(one, quoted.getFirst())).isPresent()) {
+            String path = quoted.getFirst().path();
+            int longest = longest(quoted.getFirst());
+            happened.add(
+                    "%s has %s %s (%s)"
+                            .formatted(
+                                    list.get().owner(),
+                                    list.get().elements().size(),
+                                    path.substring(path.lastIndexOf('/') + 1),
+                                    path));
+            otherwise.add("none has more than " + longest);
+        } else if (!quoted.isEmpty()) {
+            happened.add(quoted.stream().map(this::fact).collect(Collectors.joining(" and ")));
+            otherwise.add(results(quoted));
+        }
+        return new Anomaly.Contradiction(
+                "%s. %s, %s"
+                        .formatted(
+                                String.join(", and ", happened),
+                                pair.isRetry() ? "Without the fault" : "One at a time",
+                                otherwise.isEmpty()
+                                        ? "no order gives these answers with this data"
+                                        : String.join(", and ", otherwise)),
+                list.map(DamagedList::rows).orElse(List.of()));
+    }
+
+    /// One field that differs from both results, or else one for each. None if the data equals one of them.
+    private List<Field> contradicting(List<Field> fields) {
+        List<List<Field>> byResult =
+                IntStream.range(0, serial.size())
+                        .mapToObj(column ->
+                                fields.stream().filter(field -> differs(field, column)).toList())
+                        .toList();
+        if (byResult.stream().anyMatch(List::isEmpty)) {
+            return List.of();
+        }
+        return byResult.getFirst().stream()
+                .filter(byResult.getLast()::contains)
+                .findFirst()
+                .map(List::of)
+                .orElseGet(() ->
+                        fields.stream()
+                                .filter(field ->
+                                        byResult.stream()
+                                                .anyMatch(own -> own.getFirst().equals(field)))
+                                .toList());
+    }
+
+    private boolean differs(Field field, int column) {
+        List<String> texts = cells.brief(field);
+        return !texts.get(column).equals(texts.getLast());
+    }
+
+    private Optional<DamagedList> listOf(Field field) {
+        return DamagedList.of(field, episode, cells.columns().subList(0, serial.size()));
+    }
+
+    /// Whether it can be told as "order 7 has 2 payments".
+    private boolean isTooLong(DamagedList list, Field field) {
+        return field.aspect() == Aspect.LENGTH
+                && !list.owner().isEmpty()
+                && !field.path().endsWith(Field.ELEMENTS)
+                && list.elements().size() > Math.max(1, longest(field));
+    }
+
+    private String outcome() {
+        Sent first = episode.first();
+        Sent second = episode.second();
+        if (pair.isRetry()) {
+            return first.isDone() && second.isDone()
+                    ? "both attempts succeeded"
+                    : "the retry " + ended(second);
+        }
+        if (first.isDone() && second.isDone()) {
+            return pair.variant() == Variant.IDENTICAL
+                    ? "the same request was sent twice, both succeeded"
+                    : "both requests succeeded";
+        }
+        boolean areAlike = first.actor().name().equals(second.actor().name());
+        return "%s %s, %s %s"
+                .formatted(
+                        areAlike ? "one request" : first.actor().name(),
+                        ended(first),
+                        areAlike ? "the other" : second.actor().name(),
+                        ended(second));
+    }
+
+    private static String ended(Sent sent) {
+        return switch (sent.answer()) {
+            case DONE -> "succeeded";
+            case REFUSED -> "was refused";
+            case ERROR, NONE -> "got " + sent.answerText();
+        };
+    }
+
+    /// Empty unless both requests of a race succeeded, and they do in neither order.
+    private Optional<String> refusal() {
+        if (pair.isRetry()
+                || !areBothDone(episode)
+                || serial.stream().anyMatch(Headline::areBothDone)) {
+            return Optional.empty();
+        }
+        boolean isSecond = serial.stream().allMatch(order -> order.first().isDone());
+        boolean isRefused =
+                serial.stream()
+                        .flatMap(order -> Stream.of(order.first(), order.second()))
+                        .allMatch(sent -> sent.isDone() || sent.answer() == Answer.REFUSED);
+        return Optional.of(
+                (isSecond ? "the second" : "one of them") + (isRefused ? " is refused" : " fails"));
+    }
+
+    private static boolean areBothDone(KeyHistory requests) {
+        return requests.first().isDone() && requests.second().isDone();
+    }
+
+    private String fact(Field field) {
+        String value = cells.brief(field).getLast();
+        if (field.aspect() != Aspect.LENGTH) {
+            return field.path() + " is " + value;
+        }
+        return "%s has %s %s"
+                .formatted(field.path(), value, value.equals("1") ? "entry" : "entries");
+    }
+
+    /// The most entries that any list at this field has in the serial results.
+    private int longest(Field field) {
+        return cells.columns().subList(0, serial.size()).stream()
+                .flatMap(state -> state.at(field).stream())
+                .mapToInt(Integer::parseInt)
+                .max()
+                .orElse(0);
+    }
+
+    private String results(List<Field> fields) {
+        List<String> alternatives =
+                IntStream.range(0, serial.size())
+                        .mapToObj(column ->
+                                fields.stream()
+                                        .map(field -> cells.brief(field).get(column))
+                                        .collect(Collectors.joining(" and ")))
+                        .distinct()
+                        .toList();
+        if (fields.size() > 1) {
+            return "they are " + String.join(", or ", alternatives);
+        }
+        return (fields.getFirst().aspect() == Aspect.LENGTH ? "it has " : "it is ")
+                + String.join(" or ", alternatives);
+    }
+}
