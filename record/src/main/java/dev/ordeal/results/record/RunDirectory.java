@@ -20,6 +20,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The folder of one run, `results/runs/<time>-<name>/`. It knows the paths of all files, and writes and reads `spec.json`; other
@@ -39,7 +41,7 @@ public record RunDirectory(Path path) {
         String stem = STAMP.format(startedAt) + "-" + name;
         try {
             Files.createDirectories(runs);
-            for (int attempt = 1; ; attempt++) {
+            for (int attempt = lastNumber(runs, stem) + 1; ; attempt++) {
                 Path path = runs.resolve(attempt == 1 ? stem : stem + "-" + attempt);
                 try {
                     Files.createDirectory(path);
@@ -53,6 +55,18 @@ public record RunDirectory(Path path) {
         } catch (IOException e) {
             throw unwritable(results, e);
         }
+    }
+
+    /// The greatest number among the runs with this name; 0 if there is none. A new run must not take the name of a deleted one, to
+    /// which a bug may still refer.
+    private static int lastNumber(Path runs, String stem) throws IOException {
+        Pattern numbered = Pattern.compile(Pattern.quote(stem) + "(?:-(\\d{1,6}))?");
+        return Folders.list(runs).stream()
+                .map(run -> numbered.matcher(run.getFileName().toString()))
+                .filter(Matcher::matches)
+                .mapToInt(name -> name.group(1) == null ? 1 : Integer.parseInt(name.group(1)))
+                .max()
+                .orElse(0);
     }
 
     public static RecordException unwritable(Path results, IOException e) {

@@ -58,6 +58,16 @@ final class RunDirectoryTest {
     }
 
     @Test
+    void aRunDoesNotTakeTheNameOfAnEarlierOneThatWasDeleted() {
+        RunDirectory first = RunDirectory.create(results, NOON, "register-kill");
+        RunDirectory.create(results, NOON, "register-kill");
+        first.delete();
+
+        assertThat(RunDirectory.create(results, NOON, "register-kill").path())
+                .hasFileName("20260301-120000-register-kill-3");
+    }
+
+    @Test
     void latestPointsAtTheLastOnePublished() {
         RunDirectory first = RunDirectory.create(results, NOON, "register-kill");
         first.write(FACTS);
