@@ -107,11 +107,11 @@ final class NightlyIT {
 
     /// Only a sample of the runs is shrunk, and a resumed night takes another. So the split by class of fault may differ.
     private static Map<String, Long> runsBySymptom(Path results) {
-        return Night.read(results, DATE).orElseThrow().signatures().stream()
+        return Signatures.read(results).all().stream()
                 .collect(
                         Collectors.groupingBy(
-                                seen -> seen.title().replaceFirst(", needs .*", ""),
-                                Collectors.summingLong(Seen::runs)));
+                                bug -> bug.signature().titleWithoutFaults(),
+                                Collectors.summingLong(bug -> bug.count().runs())));
     }
 
     private static String[] night(Path suite, Path results) {
