@@ -64,11 +64,13 @@ record ExploredRuns(
         long replayed = 0;
         for (Sightings bug : violations.repetitions().due(turn.campaign())) {
             Optional<Scenario> plan = violations.earlierPlanOf(bug);
-            if (plan.isPresent()) {
-                triage.replay(turn, bug, command.withRules(plan.get()));
-                if (++replayed == turn.maxReplays() || !turn.hasTimeForReplays()) {
-                    return;
-                }
+            if (plan.isEmpty()) {
+                violations.repetitions().note(bug, false);
+                continue;
+            }
+            triage.replay(turn, bug, command.withRules(plan.get()));
+            if (++replayed == turn.maxReplays() || !turn.hasTimeForReplays()) {
+                return;
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.cli.night;
 
+import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Night.State;
 import dev.ordeal.results.night.Progress;
@@ -87,8 +88,9 @@ final class Memory {
             notes.add(
                     subject
                             + " was not seen, but stays open until a repetition of its seed or plan shows that it is fixed");
-            // A search keeps no seed, and its plan may no longer fit the system.
-            if (suite.failsOn(id, State.KNOWN) && !bug.seeds().isEmpty()) {
+            // A search keeps no seed, and its plan may no longer fit the system. So its bug fails
+            // the job only until it has had its turn.
+            if (suite.failsOn(id, State.KNOWN) && (!bug.seeds().isEmpty() || awaitsTurn(bug))) {
                 announce(bug, State.KNOWN, 0);
             }
         }
@@ -107,5 +109,12 @@ final class Memory {
                 announce(bug, State.KNOWN, 0);
             }
         }
+    }
+
+    /// Whether no night has tried to repeat the bug since it was last seen.
+    private static boolean awaitsTurn(Sightings bug) {
+        String repeatedOn = bug.trail().repeatedOn();
+        return repeatedOn.isEmpty()
+                || Night.ORDER.compare(repeatedOn, bug.count().last().night()) <= 0;
     }
 }

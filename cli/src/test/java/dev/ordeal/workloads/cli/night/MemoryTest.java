@@ -142,6 +142,21 @@ final class MemoryTest {
                 .containsExactly(tuple(State.GONE, false));
     }
 
+    @Test
+    void aBugOfASearchFailsTheJobUntilANightHasHadRoomForItsPlan() throws IOException {
+        failOn = "unlisted";
+        Signature signature = new Signature("", "commit", "", "rare", List.of());
+        Sight yesterday = new Sight("2026-02-28", "");
+        Sightings withoutSeed =
+                Sightings.once(signature, "seeds", "", yesterday, "", List.of(), List.of());
+        Signatures before = new Signatures(yesterday.night(), List.of(withoutSeed));
+        assertThat(after(before).seen()).singleElement().matches(Seen::failsJob);
+
+        repetitions.put(signature.id(), false);
+        assertThat(after(before).seen()).isEmpty();
+        assertThat(after(before).notes()).singleElement().asString().contains("stays open");
+    }
+
     /// A bug whose runs have also broken these other rules.
     private Sightings seenWith(int runs, String rule, String... others) {
         Sightings bug = seen("seeds", runs, rule);
