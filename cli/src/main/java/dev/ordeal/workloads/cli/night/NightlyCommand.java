@@ -17,6 +17,7 @@ import dev.ordeal.workloads.cli.terminal.Plural;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
 import dev.ordeal.workloads.cli.terminal.ShardOption;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.search.guided.Journal;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -139,7 +140,19 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
                     .write(out());
             ResultsSite site = new ResultsSite(folder);
             site.delete(site.beyond(suite.keep()));
+            if (suite.keep().perBug() > 0) {
+                deleteJournalsOf(night);
+            }
             return judged.differences().isEmpty() ? night.exitCode() : judged.exitCode().number();
+        }
+    }
+
+    /// They grow with each try, and the next night goes on from the corpus.
+    private void deleteJournalsOf(Night night) throws IOException {
+        for (Night.Campaign campaign : night.campaigns()) {
+            for (String search : campaign.tested().searches()) {
+                Journal.deleteTries(results.folder().resolve("searches").resolve(search));
+            }
         }
     }
 

@@ -177,12 +177,15 @@ final class ExploreIT {
         Path system = ExploredStore.in(directory, "settings: {SAVE: [in-place]}");
         Files.writeString(
                 directory.resolve("suite.yaml"),
-                "budget: 8m\ncampaigns: {search: {explore: register, system: %s, rate: 20, faults: power, runs: 15, shrink: 20s}}\n"
+                "budget: 8m\nkeep: {per_bug: 3}\ncampaigns: {search: {explore: register, system: %s, rate: 20, faults: power, runs: 15, shrink: 20s}}\n"
                         .formatted(system));
 
         ordeal(1, "nightly DIR/suite.yaml --date 2027-01-01");
 
         ordeal(1, "replay " + Folders.list(directory.resolve("results/plans")).getFirst());
+        assertThat(Folders.list(directory.resolve("results/searches")).getFirst())
+                .isDirectoryContaining("glob:**.html")
+                .isDirectoryNotContaining("glob:**/tries.jsonl");
     }
 
     @Test

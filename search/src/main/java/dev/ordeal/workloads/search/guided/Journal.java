@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// the tries that somebody should look at.
 public final class Journal implements AutoCloseable {
     private static final String TRIES = "tries.jsonl";
+    private static final String INITIAL_CORPUS = "initial-corpus.json.gz";
     private static final String LOCK = "lock";
     private static final String SHARE = "share.json";
 
@@ -100,6 +101,12 @@ public final class Journal implements AutoCloseable {
 
     public static boolean existsIn(Path directory) {
         return Files.exists(directory.resolve(TRIES));
+    }
+
+    /// Deletes what only `--resume` needs. The page of the search and its plans stay.
+    public static void deleteTries(Path directory) throws IOException {
+        Files.deleteIfExists(directory.resolve(TRIES));
+        Files.deleteIfExists(directory.resolve(INITIAL_CORPUS));
     }
 
     /// Begins a search that has no shards.
@@ -237,7 +244,7 @@ public final class Journal implements AutoCloseable {
 
     /// A copy of the corpus that the search started from, so that it draws the same plans when it is resumed.
     Path initialCorpus() {
-        return directory.resolve("initial-corpus.json.gz");
+        return directory.resolve(INITIAL_CORPUS);
     }
 
     void append(Entry line) {
