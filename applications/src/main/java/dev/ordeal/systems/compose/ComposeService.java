@@ -212,7 +212,9 @@ public final class ComposeService {
     private void readEnvironment() {
         for (Value entry : keys.get("env_file").list()) {
             Path file = entry.orUnder("path").path();
-            if (DescriptionFiles.exists(file) || isRequired(entry)) {
+            if (DescriptionFiles.exists(file)
+                    || DescriptionFiles.isPipeOrDevice(file)
+                    || isRequired(entry)) {
                 environment.putAll(entry.variablesIn(file, environment));
             }
         }

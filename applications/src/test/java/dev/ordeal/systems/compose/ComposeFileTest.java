@@ -448,6 +448,15 @@ services:
     }
 
     @Test
+    void aDotEnvThatIsANamedPipeIsNotOpened() throws Exception {
+        Path file = folder.resolve("docker-compose.yml");
+        Process mkfifo = new ProcessBuilder("mkfifo", folder.resolve(".env").toString()).start();
+        assertThat(mkfifo.waitFor()).isZero();
+
+        assertThat(ProjectFiles.around(file, Map.of())).containsExactly(file);
+    }
+
+    @Test
     void onlyAFileWithADefaultNameHasAnOverrideFile() throws IOException {
         Path file = folder.resolve("docker-compose.yml");
         Path other = folder.resolve("test.yml");

@@ -39,13 +39,17 @@ public final class DescriptionFiles {
         return content(file).orElseThrow(() -> new NoSuchFileException(file.toString()));
     }
 
-    /// Whether there is such a file, which may be unreadable. A directory is none.
+    /// Whether there is such a regular file, which may be unreadable. It never opens a named pipe, which could block.
     public static boolean exists(Path file) {
         try {
-            return content(file).isPresent();
+            return !isPipeOrDevice(file) && content(file).isPresent();
         } catch (IOException unreadable) {
             return true;
         }
+    }
+
+    public static boolean isPipeOrDevice(Path file) {
+        return Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
     }
 
     /// Empty unless this file has been read and pinned.
