@@ -44,6 +44,7 @@ static Connection slots[MAX_SLOTS];
 static Port slot_port[MAX_SLOTS];
 static const char *enabled_bugs;
 static bool asserts;  // ASSERTS=1: panic where a careful library would.
+static bool logs_entries;  // LOG_ENTRIES is set: log each applied entry, for the commit check.
 
 #define LOG(i) ring[(i) % RING_SIZE]
 #define EACH_PEER(p)                      \
@@ -317,6 +318,7 @@ static void apply(void) {
         state.index++, state.term = e.term, state.chain = checksum(state.chain, &e);
         Outcome outcome = e.op == CAS && strncmp(value_of(e.key), e.expected, TEXT_SIZE) ? MISMATCH : DONE;
         if (e.op != NOOP && outcome == DONE) memcpy(value_of(e.key), e.value, TEXT_SIZE);
+        if (logs_entries) log_line("applies %d of term %d: %.*s=%.*s\n", e.index, e.term, TEXT_SIZE, e.key, TEXT_SIZE, e.value);
         PendingWrite *w = &writes[e.index % RING_SIZE];
         if (w->index == e.index) {
             bool same = w->term == e.term;
@@ -427,6 +429,7 @@ static void update_clock(void) {
 int main(int argc, char **argv) {
     if (argc != 7) panic("usage: server NUMBER DATA CLIENT PEER STATUS ALL-PEERS\n");
     self = atoi(argv[1]), enabled_bugs = getenv("BUG"), asserts = getenv("ASSERTS") && atoi(getenv("ASSERTS"));
+    logs_entries = getenv("LOG_ENTRIES");
     for (char *each = strtok(strdup(argv[6]), ","); each; each = strtok(0, ","))
         peers[++node_count].addr = parse_address(each);
     unsigned seed;

@@ -10,17 +10,31 @@ import java.util.List;
 /// @param state the condition of the record's files
 /// @param checks by name: `linearizable register`, `list-append`, `commit`, `election`, `progress`
 /// @param ownChecks those among them that only this record has
+/// @param logged for a system whose nodes keep no records, what their logs say about applied entries and leaders; otherwise empty
 public record RunRecord(
         History history,
         List<NodeStreams> nodes,
         List<String> checks,
         Expectations expectations,
         RecordState state,
-        List<Check> ownChecks) {
+        List<Check> ownChecks,
+        List<NodeStreams> logged) {
     public RunRecord {
         nodes = List.copyOf(nodes);
         checks = List.copyOf(checks);
         ownChecks = List.copyOf(ownChecks);
+        logged = List.copyOf(logged);
+    }
+
+    /// A record without facts from the nodes' logs.
+    public RunRecord(
+            History history,
+            List<NodeStreams> nodes,
+            List<String> checks,
+            Expectations expectations,
+            RecordState state,
+            List<Check> ownChecks) {
+        this(history, nodes, checks, expectations, state, ownChecks, List.of());
     }
 
     /// A record with the usual checks.
@@ -43,6 +57,6 @@ public record RunRecord(
     }
 
     RunRecord with(History other) {
-        return new RunRecord(other, nodes, checks, expectations, state, ownChecks);
+        return new RunRecord(other, nodes, checks, expectations, state, ownChecks, logged);
     }
 }

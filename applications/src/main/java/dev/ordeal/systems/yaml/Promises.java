@@ -4,6 +4,8 @@ import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.OutsideFault;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.LogInvariant;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -19,9 +21,10 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
     static Promises read(Section file, Predicate<String> isService) {
         Map<String, Boolean> tolerates =
                 file.map("tolerates", (map, fault) -> tolerance(map, fault, isService));
+        Set<LogInvariant.Rule> rules = EnumSet.noneOf(LogInvariant.Rule.class);
         return new Promises(
                 tolerates,
-                file.map("invariants", Promises::invariant).values().stream()
+                file.map("invariants", (map, name) -> invariant(map, name, rules)).values().stream()
                         .flatMap(Optional::stream)
                         .toList());
     }
@@ -60,28 +63,31 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
         return word.equals("true") || word.equals("yes");
     }
 
-    private static Optional<LogInvariant> invariant(Section map, String name) {
+    private static Optional<LogInvariant> invariant(
+            Section map, String name, Set<LogInvariant.Rule> rules) {
         Section keys = map.section(name).orElseThrow();
-        Optional<String> oneValue = keys.optionalText("one_value");
-        Optional<String> neverFalls = keys.optionalText("never_falls");
+        Map<LogInvariant.Rule, String> patterns = new EnumMap<>(LogInvariant.Rule.class);
+        for (LogInvariant.Rule rule : LogInvariant.Rule.values()) {
+            keys.optionalText(rule.name().toLowerCase(Locale.ROOT))
+                    .ifPresent(pattern -> patterns.put(rule, pattern));
+        }
         keys.nothingElse();
-        if (oneValue.isPresent() == neverFalls.isPresent()) {
+        if (patterns.size() != 1) {
             map.problem(
                     name,
-                    "an invariant needs either one_value or never_falls: write  {one_value: 'leads in term (\\d+)'}");
+                    "an invariant needs one of one_value, never_falls, applied and leads: write  {one_value: 'leads in term (\\d+)'}");
             return Optional.empty();
+        }
+        Map.Entry<LogInvariant.Rule, String> given = patterns.entrySet().iterator().next();
+        // Two patterns could describe one entry in different words.
+        if (given.getKey() == LogInvariant.Rule.APPLIED && !rules.add(given.getKey())) {
+            map.problem(
+                    name, "only one invariant can have applied: let its pattern match all entries");
         }
         try {
             // Other keys have their regular expressions between slashes.
-            String pattern =
-                    oneValue.orElseGet(neverFalls::orElseThrow).replaceFirst("^/(.+)/$", "$1");
-            return Optional.of(
-                    new LogInvariant(
-                            name,
-                            oneValue.isPresent()
-                                    ? LogInvariant.Rule.ONE_VALUE
-                                    : LogInvariant.Rule.NEVER_FALLS,
-                            Pattern.compile(pattern)));
+            String pattern = given.getValue().replaceFirst("^/(.+)/$", "$1");
+            return Optional.of(new LogInvariant(name, given.getKey(), Pattern.compile(pattern)));
         } catch (IllegalArgumentException e) {
             map.problem(
                     name,

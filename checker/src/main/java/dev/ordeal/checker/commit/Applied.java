@@ -2,6 +2,9 @@ package dev.ordeal.checker.commit;
 
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.linear.Descriptions;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A record that a node applied an entry of the log to its state machine.
@@ -10,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 /// @param nanos the machine's monotonic clock
 /// @param entry equal on all correct nodes, so that nodes in memory share one object
 public record Applied(String node, int incarnation, long nanos, Entry entry) {
+    /// The kind of an entry that is only known from a line of a node's log. Its `op` is the text that stands for it, and its term is 0
+    /// if the line has none.
+    @Internal public static final String LOGGED = "logged";
+
     /// An entry of the log, and the result of applying it.
     ///
     /// @param kind `noop`, `command`, …
@@ -51,6 +58,16 @@ public record Applied(String node, int incarnation, long nanos, Entry entry) {
         /// The same without its effect.
         @Internal
         public String request() {
+            if (kind.equals(LOGGED)) {
+                String text =
+                        op != null
+                                ? op
+                                : Stream.of(key, value)
+                                        .filter(Objects::nonNull)
+                                        .map(String::valueOf)
+                                        .collect(Collectors.joining("="));
+                return text.isEmpty() ? "an entry" : '"' + text + '"';
+            }
             String what = command == null ? kind : command;
             String written = value == null ? "" : "=" + Descriptions.value(value);
             String changed = key == null ? "" : " " + Descriptions.value(key) + written;
@@ -64,6 +81,11 @@ public record Applied(String node, int incarnation, long nanos, Entry entry) {
 
     public long term() {
         return entry.term;
+    }
+
+    @Internal
+    public boolean hasTerm() {
+        return entry.term != 0 || !entry.kind.equals(LOGGED);
     }
 
     public String kind() {

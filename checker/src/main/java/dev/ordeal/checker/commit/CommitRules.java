@@ -2,6 +2,7 @@ package dev.ordeal.checker.commit;
 
 import static java.util.Comparator.comparingLong;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.commit.Committed.Command;
@@ -69,6 +70,20 @@ public record CommitRules(
         // damage.
         nodes.forEach(node -> MembershipRules.check(node, budget, breaches));
         QuorumRules.check(nodes, budget, breaches);
+    }
+
+    /// The same for what the nodes have [logged][NodeStreams#readLogged]. Lines may be lost or repeated, and snapshots have none, so only
+    /// the rules apply that two lines can break by themselves.
+    @Internal
+    public static void checkLogged(
+            History history,
+            List<NodeStreams> nodes,
+            Committed log,
+            Budget budget,
+            Breaches breaches) {
+        CommitRules rules = new CommitRules(history, log, budget, breaches, List.of());
+        nodes.forEach(node -> node.applied().forEach(rules::compare));
+        rules.termsNeverFall();
     }
 
     static NodeFact fact(Applied entry) {
@@ -223,6 +238,9 @@ public record CommitRules(
         Applied before = null;
         for (Applied entry : log.entries()) {
             budget.step();
+            if (!entry.hasTerm()) {
+                continue;
+            }
             if (before != null && entry.term() < before.term()) {
                 breaches.add(
                         "terms never fall along the index: index %s has term %s, but index %s before it has term %s",

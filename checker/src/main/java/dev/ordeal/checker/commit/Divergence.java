@@ -98,6 +98,7 @@ public record Divergence(Applied one, Applied other) {
                 hasSameEntry() && !record.isSnapshot() && !record.applied()
                         ? " without effect"
                         : "";
-        return "%s %s of term %s%s%s".formatted(who, what, record.term(), effect, result);
+        String term = record.hasTerm() ? " of term " + record.term() : "";
+        return who + " " + what + term + effect + result;
     }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.checker.commit;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.HistoryFormatException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -29,6 +30,9 @@ public record NodeStreams(
         List<NodeEvent> events,
         List<String> notes,
         List<String> damages) {
+    /// The file with the entries and events that Ordeal took from the lines of a node's log.
+    @Internal public static final String LOGGED = "logged.jsonl";
+
     public NodeStreams {
         applied = List.copyOf(applied);
         events = List.copyOf(events);
@@ -70,6 +74,28 @@ public record NodeStreams(
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// Reads [#LOGGED], which has lines of both kinds. Unlike the records of a node itself, they need not be complete.
+    ///
+    /// @throws HistoryFormatException as [#read] does
+    @Internal
+    public static NodeStreams readLogged(String node, Path directory) {
+        List<Applied> applied = new ArrayList<>();
+        List<NodeEvent> events = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        List<String> damages = new ArrayList<>();
+        Consumer<JsonNode> sink =
+                line ->
+                        event(line)
+                                .ifPresentOrElse(
+                                        events::add, () -> applied.add(applied(node, line)));
+        try {
+            lines(node, open(directory.resolve(LOGGED), notes), LOGGED, notes, damages, sink);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new NodeStreams(node, applied, events, notes, damages);
     }
 
     /// Reads and closes the two files.

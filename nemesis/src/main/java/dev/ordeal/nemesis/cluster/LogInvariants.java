@@ -23,9 +23,9 @@ final class LogInvariants {
 
     /// @param assertions hears which have matched a line, because one that never does proves nothing
     LogInvariants(List<LogInvariant> invariants, Assertions assertions) {
-        this.invariants = invariants;
+        this.invariants = invariants.stream().filter(it -> it.check().isEmpty()).toList();
         this.assertions = assertions;
-        invariants.forEach(invariant -> expectLine(invariant, false));
+        this.invariants.forEach(invariant -> expectLine(invariant, false));
     }
 
     private void expectLine(LogInvariant invariant, boolean isSeen) {
@@ -62,14 +62,12 @@ final class LogInvariants {
     }
 
     private static boolean contradict(LogInvariant.Rule rule, String earlier, String later) {
-        return switch (rule) {
-            case ONE_VALUE -> !earlier.equals(later);
-            case NEVER_FALLS ->
-                    number(later).orElseThrow().compareTo(number(earlier).orElseThrow()) < 0;
-        };
+        return rule == LogInvariant.Rule.ONE_VALUE
+                ? !earlier.equals(later)
+                : number(later).orElseThrow().compareTo(number(earlier).orElseThrow()) < 0;
     }
 
-    private static Optional<BigDecimal> number(String text) {
+    static Optional<BigDecimal> number(String text) {
         try {
             return Optional.of(
                     text.startsWith("0x")

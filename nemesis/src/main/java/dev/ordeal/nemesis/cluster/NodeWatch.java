@@ -208,6 +208,7 @@ final class NodeWatch implements AutoCloseable {
         private final GrowingFile log;
         private final FailureReports reports;
         private final AssertionFiles asserted;
+        private final LoggedFacts facts;
         private final Map<Path, GrowingFile> companionLogs = new TreeMap<>();
         private final List<String> life = new ArrayList<>();
         private final List<String> remarks = new ArrayList<>();
@@ -234,6 +235,11 @@ final class NodeWatch implements AutoCloseable {
                             spec.nodeDirectory(node).resolve("node.log"), System.nanoTime());
             this.reports = reports(node.name());
             this.asserted = new AssertionFiles(spec.nodeDirectory(node), assertions, reports);
+            this.facts =
+                    new LoggedFacts(
+                            Explorable.of(spec.system()).invariants(),
+                            spec.nodeDirectory(node),
+                            reports);
         }
 
         /// From now on, a fault may end this node, or make it write failures to its log.
@@ -257,6 +263,7 @@ final class NodeWatch implements AutoCloseable {
             remarks.clear();
             excuses.remove(NOT_BEGUN);
             asserted.readAndDelete();
+            facts.countStart();
         }
 
         /// From now on the node must run.
@@ -362,9 +369,11 @@ final class NodeWatch implements AutoCloseable {
             long now = System.nanoTime();
             long before = log.consumed();
             try {
-                log.read(now, line -> readLine(line, now), this::reportRewrite);
+                Consumer<String> reader = line -> readLine(line, now);
+                log.read(now, reader.andThen(line -> facts.read(line, now)), this::reportRewrite);
+                facts.flush();
                 if (all && !log.isFlooded()) {
-                    log.finishLine(line -> readLine(line, now));
+                    log.finishLine(reader);
                 }
                 if (log.consumed() != before && !host.timesLogs()) {
                     // Reports find the lines near an event by this, whatever times the program

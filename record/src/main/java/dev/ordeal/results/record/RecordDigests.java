@@ -1,5 +1,6 @@
 package dev.ordeal.results.record;
 
+import dev.ordeal.checker.commit.NodeStreams;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,7 +115,7 @@ public record RecordDigests(String ended, Map<String, Digest> files) {
     private static List<String> recorded(RunDirectory directory) {
         List<String> files = new ArrayList<>(List.of("spec.json", "history.jsonl"));
         for (String node : directory.nodeNames()) {
-            for (String stream : List.of("applied.jsonl", "events.jsonl")) {
+            for (String stream : List.of("applied.jsonl", "events.jsonl", NodeStreams.LOGGED)) {
                 if (Files.exists(directory.node(node).resolve(stream))) {
                     files.add("nodes/" + node + "/" + stream);
                 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,28 +51,31 @@ record LogComparison(String caption, List<String> heads, List<Row> rows) {
         if (run.judgement().violated().stream().noneMatch(Finding::isAboutCommits)) {
             return Optional.empty();
         }
-        Divergence first = Divergence.first(run.nodes()).orElse(null);
+        List<NodeStreams> nodes = run.nodesOrLogged();
+        Divergence first = Divergence.first(nodes).orElse(null);
         if (first != null) {
             String caption = "The nodes' records first differ at index " + first.index() + ".";
-            return Optional.of(new Window(run, first.index(), first.hasSameEntry()).table(caption));
+            return Optional.of(
+                    new Window(run, nodes, first.index(), first.hasSameEntry()).table(caption));
         }
-        return indexOf(run, chosen)
+        return indexOf(run, nodes, chosen)
                 .filter(index -> chosen.finding.isAboutCommits())
                 .map(index ->
-                        new Window(run, index, false)
+                        new Window(run, nodes, index, false)
                                 .table(
                                         "The nodes agree on every index that they applied. These entries are nearest to the evidence."));
     }
 
     /// A write that no node applied has no index. It would have followed the last entry that was applied before its call.
-    private static Optional<Long> indexOf(ReportedRun run, ChosenViolation chosen) {
+    private static Optional<Long> indexOf(
+            ReportedRun run, List<NodeStreams> nodes, ChosenViolation chosen) {
         long named =
                 chosen.nodeFacts.stream()
                         .mapToLong(NodeFact::index)
                         .filter(index -> index > 0)
                         .min()
                         .orElse(0);
-        return run.nodes().stream()
+        return nodes.stream()
                 .flatMap(node -> node.applied().stream())
                 .filter(entry ->
                         named > 0
@@ -112,10 +116,11 @@ record LogComparison(String caption, List<String> heads, List<Row> rows) {
     /// Reads a few indexes of each log.
     ///
     /// @param showsStates whether the entries alone would not show the difference
-    private record Window(ReportedRun run, long firstIndex, boolean showsStates) {
+    private record Window(
+            ReportedRun run, List<NodeStreams> nodes, long firstIndex, boolean showsStates) {
         LogComparison table(String caption) {
             Map<String, Map<Long, Applied>> logs = new LinkedHashMap<>();
-            run.nodes().forEach(node -> addLogs(node, logs));
+            nodes.forEach(node -> addLogs(node, logs));
             List<Long> indexes =
                     logs.values().stream()
                             .flatMap(log -> log.keySet().stream())
@@ -188,12 +193,12 @@ record LogComparison(String caption, List<String> heads, List<Row> rows) {
                             + (showsStates && record.digest() != null
                                     ? ", state " + record.digest()
                                     : "");
-            return new Cell(entry, term(record.term()), client(record.command()));
+            return new Cell(entry, record.hasTerm() ? term(record.term()) : "", client(record));
         }
 
         private String term(long term) {
             String leaders =
-                    run.nodes().stream()
+                    nodes.stream()
                             .filter(node ->
                                     node.events().stream()
                                             .anyMatch(event ->
@@ -205,21 +210,44 @@ record LogComparison(String caption, List<String> heads, List<Row> rows) {
             return "term " + term + (leaders.isEmpty() ? "" : ", led by " + leaders);
         }
 
-        /// A client may have sent its command again. The last attempt has the final answer.
-        private String client(@Nullable String command) {
-            for (int i = run.history().size() - 1; i >= 0 && command != null; i--) {
-                if (command.equals(run.history().command(i))) {
-                    String when = Descriptions.at(run.history().lastNanos(i));
-                    return "#"
-                            + i
-                            + switch (run.history().outcome(i)) {
-                                case OK -> " acknowledged at " + when;
-                                case FAILED -> " failed at " + when;
-                                case UNKNOWN -> " not acknowledged";
-                            };
-                }
+        private String client(Applied record) {
+            return operationOf(record)
+                    .map(operation -> {
+                        String when = Descriptions.at(run.history().lastNanos(operation));
+                        return "#"
+                                + operation
+                                + switch (run.history().outcome(operation)) {
+                                    case OK -> " acknowledged at " + when;
+                                    case FAILED -> " failed at " + when;
+                                    case UNKNOWN -> " not acknowledged";
+                                };
+                    })
+                    .orElse("");
+        }
+
+        /// A client may have sent its command again, and the last attempt has the final answer. A line of a log names no command, so it
+        /// belongs to an operation only if no other one writes its value.
+        private Optional<Integer> operationOf(Applied record) {
+            List<Integer> operations =
+                    IntStream.range(0, run.history().size())
+                            .filter(operation -> asksFor(operation, record))
+                            .boxed()
+                            .toList();
+            return record.command() != null || operations.size() == 1
+                    ? operations.reversed().stream().findFirst()
+                    : Optional.empty();
+        }
+
+        private boolean asksFor(int operation, Applied record) {
+            if (record.command() != null) {
+                return record.command().equals(run.history().command(operation));
             }
-            return "";
+            return record.value() != null
+                    && Access.writes(run.history().operation(operation)).stream()
+                            .filter(write ->
+                                    record.key() == null
+                                            || record.key().equals(String.valueOf(write.key())))
+                            .anyMatch(write -> write.value().toString().equals(record.value()));
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.HistoryFormatException;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.RunPhase;
@@ -375,6 +376,24 @@ public final class ReportedRun {
     /// The nodes' own records; empty if there are none.
     public List<NodeStreams> nodes() {
         return nodes;
+    }
+
+    /// The nodes' own records, or else what their logs say about applied entries and leaders.
+    List<NodeStreams> nodesOrLogged() {
+        if (!nodes.isEmpty() || logs == null) {
+            return nodes;
+        }
+        List<NodeStreams> logged = new ArrayList<>();
+        for (String name : nodeNames) {
+            try {
+                logged.add(NodeStreams.readLogged(name, logs.directory().node(name)));
+            } catch (HistoryFormatException damaged) {
+                // The check of the record names it.
+            }
+        }
+        // Other services of a project have no such lines.
+        logged.removeIf(node -> node.applied().isEmpty() && node.events().isEmpty());
+        return logged;
     }
 
     public Judgement judgement() {

@@ -278,6 +278,11 @@ public record RunSpec(
                 new ArrayList<>(level.map(workload::checks).orElseGet(workload::checks));
         if (known != null && !(known instanceof NodeEvidence)) {
             checks.removeAll(FROM_NODES);
+            Explorable.of(known).invariants().stream()
+                    .flatMap(invariant -> invariant.check().stream())
+                    .distinct()
+                    .sorted()
+                    .forEach(checks::add);
         }
         if (known instanceof RepeatedRequests && workload.longestText() > 0) {
             checks.add("repeated answers");

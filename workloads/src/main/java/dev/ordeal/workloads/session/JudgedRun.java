@@ -210,7 +210,8 @@ public record JudgedRun(
                 facts.checks(),
                 expectations,
                 reader.state(),
-                UserChecks.of(directory));
+                UserChecks.of(directory),
+                reader.logged());
     }
 
     private static Optional<String> logLevelNote(History history) {

@@ -32,6 +32,7 @@ final class RecordReader {
     private final Optional<RecordDigests> digests;
     private final History history;
     private final List<NodeStreams> nodes = new ArrayList<>();
+    private final List<NodeStreams> logged = new ArrayList<>();
     private final List<String> historyDamages = new ArrayList<>();
     private final List<String> nodeDamages = new ArrayList<>();
     private final List<String> runDamages = new ArrayList<>();
@@ -44,7 +45,11 @@ final class RecordReader {
         this.history = readHistory();
         run();
         List<String> checks = facts.checks();
-        boolean needed = checks.isEmpty() || !Collections.disjoint(checks, RunSpec.FROM_NODES);
+        directory.nodeNames().forEach(this::readLogged);
+        boolean needed =
+                logged.isEmpty()
+                        && nodeDamages.isEmpty()
+                        && (checks.isEmpty() || !Collections.disjoint(checks, RunSpec.FROM_NODES));
         Set<String> names = new TreeSet<>(directory.nodeNames());
         if (needed) {
             NodeId.first(facts.nodes()).forEach(node -> names.add(node.name()));
@@ -59,6 +64,11 @@ final class RecordReader {
     /// The nodes whose streams are complete.
     List<NodeStreams> nodes() {
         return nodes;
+    }
+
+    /// What the nodes' logs said about applied entries and leaders.
+    List<NodeStreams> logged() {
+        return logged;
     }
 
     RecordState state() {
@@ -119,6 +129,23 @@ final class RecordReader {
         }
         if (facts.checks().isEmpty()) {
             runDamages.add("spec.json names no check");
+        }
+    }
+
+    private void readLogged(String name) {
+        String file = "nodes/" + name + "/" + NodeStreams.LOGGED;
+        State state = state(file);
+        if (state != State.SAME && state != State.UNKNOWN) {
+            nodeDamages.add(
+                    file + (state == State.MISSING ? " is missing" : " was changed after the run"));
+        } else if (Files.exists(directory.path().resolve(file))) {
+            try {
+                NodeStreams read = NodeStreams.readLogged(name, directory.node(name));
+                read.damages().forEach(damage -> nodeDamages.add("nodes/" + name + "/" + damage));
+                logged.add(read);
+            } catch (HistoryFormatException e) {
+                nodeDamages.add(file + " is damaged: " + e.getMessage());
+            }
         }
     }
 
