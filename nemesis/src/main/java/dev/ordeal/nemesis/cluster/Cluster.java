@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.cluster;
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.Delivery;
+import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Connection;
 import dev.ordeal.nemesis.fault.Control;
@@ -105,6 +106,16 @@ public interface Cluster extends AutoCloseable {
     /// @param fromNanos earlier events do not count
     default Cancellable arm(Trigger trigger, long fromNanos, Consumer<NodeId> onReached) {
         return () -> {};
+    }
+
+    /// Makes an [exact][#isExact] cluster remember the latest calls between its nodes that may write. That does not change the run.
+    @Internal
+    default void watchWrites() {}
+
+    /// One link for each [such call][#watchWrites] within these times of the scheduler.
+    @Internal
+    default List<Link> writesBetween(long fromNanos, long toNanos) {
+        return List.of();
     }
 
     /// Applies an injection, and completes when it is in force. Injections may overlap: a link is open and a process runs only if

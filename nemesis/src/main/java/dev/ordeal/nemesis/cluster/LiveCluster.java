@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.cluster;
 
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
+import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Connection;
@@ -555,6 +556,18 @@ public final class LiveCluster implements Cluster {
             host.supervisor().orElseThrow().endLoad();
             use(Timing.CALM);
         }
+    }
+
+    @Override
+    public void watchWrites() {
+        host.supervisor().ifPresent(Supervisor::watchWrites);
+    }
+
+    @Override
+    public List<Link> writesBetween(long fromNanos, long toNanos) {
+        return host.supervisor()
+                .map(supervisor -> supervisor.writesBetween(fromNanos, toNanos))
+                .orElse(List.of());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.cluster;
 
+import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Trigger;
@@ -27,6 +28,12 @@ public interface Supervisor {
     Cancellable arm(Trigger trigger, long fromNanos, Consumer<NodeId> onStop);
 
     void release(NodeId node);
+
+    /// See [Cluster#watchWrites].
+    void watchWrites();
+
+    /// See [Cluster#writesBetween].
+    List<Link> writesBetween(long fromNanos, long toNanos);
 
     /// Gives the call at which a node is stopped a fault; nothing happens if there is none.
     void strike(Injection.AtCall injection);

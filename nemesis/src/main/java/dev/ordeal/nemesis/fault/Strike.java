@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.fault;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param course the injections, if the nodes are chosen already, as in a shrunk plan; null: they are chosen when it strikes
 /// @param moment for which it waits after `atNanos`, for a second at most, to hit the node that reaches it; null: none
 /// @param trigger for which it waits after `atNanos`, as long as the load lasts, to hit the node that reaches it; null: none
+/// @param primary if another node has this role when the strike begins, the two nodes swap places in the strike; null: it aims by name
 public record Strike(
         int id,
         long atNanos,
@@ -20,7 +22,8 @@ public record Strike(
         long choice,
         @Nullable Course course,
         @Nullable Moment moment,
-        @Nullable Trigger trigger) {
+        @Nullable Trigger trigger,
+        @Nullable Primary primary) {
     private static final long DAY_NANOS = 86_400_000_000_000L;
 
     public Strike {
@@ -33,6 +36,19 @@ public record Strike(
                     "strike %s cannot begin at %s ns and last %s ns: a run lasts a day at most"
                             .formatted(id, atNanos, durationNanos));
         }
+    }
+
+    /// A strike that aims by name.
+    public Strike(
+            int id,
+            long atNanos,
+            long durationNanos,
+            Fault fault,
+            long choice,
+            @Nullable Course course,
+            @Nullable Moment moment,
+            @Nullable Trigger trigger) {
+        this(id, atNanos, durationNanos, fault, choice, course, moment, trigger, null);
     }
 
     /// A strike without a trigger.
@@ -53,16 +69,24 @@ public record Strike(
     }
 
     public Strike numbered(int number) {
-        return new Strike(number, atNanos, durationNanos, fault, choice, course, moment, trigger);
+        return new Strike(
+                number, atNanos, durationNanos, fault, choice, course, moment, trigger, primary);
     }
 
     /// The same strike, which waits for this moment; null: for none.
     public Strike at(@Nullable Moment other) {
-        return new Strike(id, atNanos, durationNanos, fault, choice, course, other, trigger);
+        return new Strike(
+                id, atNanos, durationNanos, fault, choice, course, other, trigger, primary);
     }
 
     public Strike triggeredBy(@Nullable Trigger event) {
-        return new Strike(id, atNanos, durationNanos, fault, choice, course, null, event);
+        return new Strike(id, atNanos, durationNanos, fault, choice, course, null, event, primary);
+    }
+
+    /// The same strike, aimed by this role; null: by name.
+    @Internal
+    public Strike following(@Nullable Primary role) {
+        return new Strike(id, atNanos, durationNanos, fault, choice, course, moment, trigger, role);
     }
 
     /// The planned end, in nanoseconds since the load began.
@@ -73,15 +97,16 @@ public record Strike(
     /// The same strike with the time and the nodes that it hit. A strike that waited for a moment or a trigger waits again, from the same time.
     public Strike resolved(long struckNanos, Course struck) {
         long at = moment == null && trigger == null ? struckNanos : atNanos;
-        return new Strike(id, at, durationNanos, fault, choice, struck, moment, trigger);
+        return new Strike(id, at, durationNanos, fault, choice, struck, moment, trigger, primary);
     }
 
     public Strike open() {
-        return new Strike(id, atNanos, durationNanos, fault, choice, null, moment, trigger);
+        return new Strike(
+                id, atNanos, durationNanos, fault, choice, null, moment, trigger, primary);
     }
 
     public Strike lasting(long nanos) {
-        return new Strike(id, atNanos, nanos, fault, choice, course, moment, trigger);
+        return new Strike(id, atNanos, nanos, fault, choice, course, moment, trigger, primary);
     }
 
     /// Its course for the node that has reached its trigger: around that node, if the fault can be.

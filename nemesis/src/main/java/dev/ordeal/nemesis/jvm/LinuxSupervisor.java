@@ -1,5 +1,8 @@
 package dev.ordeal.nemesis.jvm;
 
+import static java.util.stream.Collectors.toMap;
+
+import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cancellable;
 import dev.ordeal.nemesis.cluster.Supervisor;
@@ -9,6 +12,7 @@ import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.virtual.world.Breakpoint;
+import dev.ordeal.virtual.world.Event;
 import dev.ordeal.virtual.world.Node;
 import dev.ordeal.virtual.world.StoppedCall;
 import dev.ordeal.virtual.world.World;
@@ -96,6 +100,26 @@ final class LinuxSupervisor implements Supervisor {
                                         }));
         world.events.arm(breakpoint);
         return () -> world.events.disarm(breakpoint);
+    }
+
+    @Override
+    public void watchWrites() {
+        VirtualHost.simulation().world.events.keepWrites();
+    }
+
+    @Override
+    public List<Link> writesBetween(long fromNanos, long toNanos) {
+        Map<String, NodeId> nodes = allNodes.stream().collect(toMap(NodeId::name, node -> node));
+        List<Link> links = new ArrayList<>();
+        for (Event call : VirtualHost.simulation().world.events.latestWrites()) {
+            NodeId from = nodes.get(call.machine());
+            NodeId to = nodes.get(call.peer());
+            boolean isInTime = call.nanos() >= fromNanos && call.nanos() <= toNanos;
+            if (isInTime && from != null && to != null && !from.equals(to)) {
+                links.add(new Link(from, to));
+            }
+        }
+        return links;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
 import java.util.List;
@@ -38,6 +39,12 @@ public record Service(String name, List<NodeId> nodes, List<Port> ports) {
     /// The name that [means][#nodesNamed] all nodes of a named service.
     public NodeId commonName() {
         return new NodeId(stem(name));
+    }
+
+    /// The name that the only node of such a service has.
+    @Internal
+    public static String nodeName(String service) {
+        return stem(service);
     }
 
     private static String stem(String name) {

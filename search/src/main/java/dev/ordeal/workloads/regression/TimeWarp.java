@@ -67,7 +67,8 @@ final class TimeWarp {
                 strike.choice(),
                 strike.course(),
                 strike.moment(),
-                strike.trigger());
+                strike.trigger(),
+                strike.primary());
     }
 
     private long warped(long nanos) {

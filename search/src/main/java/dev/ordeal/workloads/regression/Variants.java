@@ -188,7 +188,8 @@ final class Variants implements PlanSource {
                 rng.seed(),
                 null,
                 strike.moment(),
-                trigger);
+                trigger,
+                strike.primary());
     }
 
     private Scenario jittered(Scenario variant, Rng rng) {
@@ -223,7 +224,8 @@ final class Variants implements PlanSource {
                                 rng.seed(),
                                 strike.course(),
                                 strike.moment(),
-                                strike.trigger()))
+                                strike.trigger(),
+                                strike.primary()))
                 .withDuring(
                         episode.during().stream()
                                 .map(request ->

@@ -139,7 +139,8 @@ record MilderFaults(Scenario plan, List<Fault> tolerated) {
                         strike.choice(),
                         null,
                         strike.moment(),
-                        strike.trigger());
+                        strike.trigger(),
+                        strike.primary());
         Course course = strike.course();
         return course == null
                 ? open

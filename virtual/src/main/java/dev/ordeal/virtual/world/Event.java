@@ -57,6 +57,11 @@ public record Event(
         return decoded.isEmpty() ? group : decoded;
     }
 
+    /// Whether it is a call to another watched program that may change the data there.
+    public boolean mayWriteToPeer() {
+        return isFromClient && kind.startsWith(SEND + " ") && access != null && access.mayWrite();
+    }
+
     /// Whether one of its kinds is this name. A name that ends with ` *` stands for all that begin alike.
     public boolean isNamed(String name) {
         return matches(name, kind) || matches(name, decoded) || matches(name, group);

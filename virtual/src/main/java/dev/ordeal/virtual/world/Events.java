@@ -1,13 +1,17 @@
 package dev.ordeal.virtual.world;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The events of the watched programs. To watch draws nothing and sets no timer, so a run stays the same until a [Breakpoint] is hit.
 public final class Events {
     public static final int MAX_RECORDED = 200_000;
+
+    private static final int MAX_WRITES = 10_000;
 
     public final ProgramTimers timers = new ProgramTimers();
     public final SyscallCounter syscalls = new SyscallCounter();
@@ -17,6 +21,8 @@ public final class Events {
     private final List<Breakpoint> armed = new ArrayList<>();
     private int armedAtMessages;
     private boolean isRecording;
+    private final Deque<Event> latestWrites = new ArrayDeque<>();
+    private boolean keepsWrites;
 
     Events(Scheduler scheduler) {
         this.scheduler = scheduler;
@@ -31,8 +37,17 @@ public final class Events {
         return Collections.unmodifiableList(recorded);
     }
 
+    /// From now on, keeps the latest [calls that may write][Event#mayWriteToPeer].
+    public void keepWrites() {
+        keepsWrites = true;
+    }
+
+    public List<Event> latestWrites() {
+        return List.copyOf(latestWrites);
+    }
+
     public boolean areWanted() {
-        return isRecording || !armed.isEmpty();
+        return isRecording || keepsWrites || !armed.isEmpty();
     }
 
     public boolean mayStopAtMessage() {
@@ -56,6 +71,12 @@ public final class Events {
     public @Nullable Breakpoint report(Event event) {
         if (isRecording && recorded.size() < MAX_RECORDED) {
             recorded.add(event);
+        }
+        if (keepsWrites && event.mayWriteToPeer()) {
+            latestWrites.add(event);
+            if (latestWrites.size() > MAX_WRITES) {
+                latestWrites.remove();
+            }
         }
         Breakpoint first = null;
         for (Breakpoint breakpoint : armed) {

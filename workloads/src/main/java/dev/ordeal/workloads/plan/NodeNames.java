@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.ordeal.nemesis.fault.AtService;
+import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.system.Service;
 import java.util.Map;
 import java.util.Set;
 
@@ -24,7 +27,31 @@ public final class NodeNames {
     public static Strike renamed(Strike strike, Map<String, String> names) {
         ObjectNode json = PlanJson.JSON.valueToTree(strike);
         json.putIfAbsent("trigger", json.nullNode());
+        json.putIfAbsent("primary", json.nullNode());
         return PlanJson.JSON.convertValue(renamed(json, "", names), Strike.class);
+    }
+
+    /// The same strike with two nodes in each other's places.
+    public static Strike swapped(Strike strike, String one, String other) {
+        Map<String, String> names = Map.of(one, other, other, one);
+        Strike renamed = renamed(strike, names);
+        Fault fault =
+                strike.fault() instanceof AtService aimed
+                        ? new AtService(
+                                aimed.fault(),
+                                names.getOrDefault(
+                                        Service.nodeName(aimed.service()), aimed.service()))
+                        : strike.fault();
+        return new Strike(
+                renamed.id(),
+                renamed.atNanos(),
+                renamed.durationNanos(),
+                fault,
+                renamed.choice(),
+                renamed.course(),
+                renamed.moment(),
+                renamed.trigger(),
+                renamed.primary());
     }
 
     private static JsonNode renamed(JsonNode json, String field, Map<String, String> names) {

@@ -45,6 +45,7 @@ import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Impairment;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Moment;
+import dev.ordeal.nemesis.fault.Primary;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.simulated.Conditions;
@@ -174,6 +175,10 @@ public final class PlanJson {
         @JsonSetter(nulls = Nulls.SET)
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable Trigger trigger();
+
+        @JsonSetter(nulls = Nulls.SET)
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable Primary primary();
     }
 
     interface TriggerFields {
@@ -437,6 +442,7 @@ public final class PlanJson {
         complete(plan.path("arrivals"), "retries", JSON.createArrayNode());
         complete(plan.path("strikes"), "moment", NullNode.instance);
         complete(plan.path("strikes"), "trigger", NullNode.instance);
+        complete(plan.path("strikes"), "primary", NullNode.instance);
         completeEpisodes(plan);
         plan.putIfAbsent("timing", NullNode.instance);
         if (plan.path("timing") instanceof ObjectNode timing) {
@@ -495,6 +501,7 @@ public final class PlanJson {
             complete(episodes, part, JSON.createArrayNode());
         }
         complete(episodes.findValues("strike"), "trigger", NullNode.instance);
+        complete(episodes.findValues("strike"), "primary", NullNode.instance);
     }
 
     private static void complete(Iterable<JsonNode> list, String field, JsonNode value) {

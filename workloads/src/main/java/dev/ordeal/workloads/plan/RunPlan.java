@@ -296,4 +296,13 @@ public record RunPlan(
     private static Supplier<String> fresh(AtomicInteger last, Texts kind, int longest) {
         return () -> kind.value(last.incrementAndGet(), longest);
     }
+
+    /// Whether one of its strikes aims at a role.
+    @Internal
+    public boolean hasRoles() {
+        return Stream.concat(
+                        strikes.stream(),
+                        episodes.stream().flatMap(episode -> episode.strike().stream()))
+                .anyMatch(strike -> strike.primary() != null);
+    }
 }

@@ -291,6 +291,9 @@ final class Clients implements AutoCloseable {
         if (spec.workload().own().isPresent()) {
             answers.add(call.operation, call.beganNanos, scheduler.nanos(), result);
         }
+        if (completion instanceof Completion.Ok) {
+            recorder.roles.noteAcknowledged(call.operation.f(), call.beganNanos, scheduler.nanos());
+        }
         recorder.complete(call.process, call.operation, result);
         call.slot.end(completion);
         if (completion instanceof Completion.Failed) {

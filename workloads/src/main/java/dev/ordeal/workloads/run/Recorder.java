@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes the history of a run: operations, faults, phases and leaders.
 final class Recorder {
+    /// Follows the acknowledged operations.
+    final Roles roles = new Roles();
+
     private final HistoryLog history;
     private final Scheduler scheduler;
     private final long originNanos;

@@ -227,6 +227,9 @@ public final class Runner {
         cluster.onNodeFailure(this::nodeFailed);
         unused = cluster.flood().thenApply(why -> cutBecauseOf(new ClusterException(why)));
         rounds.current().armForStart();
+        if (plan.hasRoles()) {
+            cluster.watchWrites();
+        }
         clients.beginSessions(plan);
         return orCut(
                 cluster.start()

@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Moment;
+import dev.ordeal.nemesis.fault.Primary;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.NodeStatus;
@@ -266,6 +267,27 @@ final class Strikes {
     /// Carries out one strike. Completes when it was lifted, with the time that the lifting took, in nanoseconds.
     private CompletableFuture<Long> make(Strike strike) {
         begun.add(strike.id());
+        Primary primary = strike.primary();
+        if (primary == null) {
+            return makeAsNamed(strike);
+        }
+        if (strike.trigger() == null) {
+            return makeByRole(strike, primary);
+        }
+        finished.add(strike.id()); // The load is not extended for it.
+        return load.waitUntil(startedNanos + strike.atNanos())
+                .thenCompose(due -> makeByRole(strike, primary));
+    }
+
+    /// A trigger shows by itself whether it was aimed at the right node. A cut would be effective at an idle standby, too.
+    private CompletableFuture<Long> makeByRole(Strike strike, Primary primary) {
+        Optional<Strike> aimed = recorder.roles.aim(strike, primary, cluster);
+        return aimed.isEmpty() && strike.course() != null && strike.trigger() == null
+                ? skip(strike, "no acknowledged write has shown which node is the primary")
+                : makeAsNamed(aimed.orElse(strike));
+    }
+
+    private CompletableFuture<Long> makeAsNamed(Strike strike) {
         if (strike.trigger() != null) {
             return awaitTrigger(strike, strike.trigger());
         }

@@ -7,7 +7,9 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.CallFault;
+import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Primary;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.OwnLoad;
@@ -115,6 +117,20 @@ public final class BurstPlan {
             burst(nowNanos + after, 2, MILLI, operation -> !operation.reads(), "");
         }
         nowNanos = load.readAll(strike.endNanos() + recoveryNanos(), operationNanos) + SECOND;
+    }
+
+    /// Cuts a primary off from all but its callers until a standby has taken over, while clients go on writing.
+    public void addCutFromPeers(Fault partition, Primary primary) {
+        Predicate<Operation> writes = operation -> primary.operations().contains(operation.f());
+        nowNanos = burst(nowNanos, LATER_BURST, operationNanos, writes, "") + SECOND;
+        Strike strike = strike(nowNanos, EpisodeDesigns.failoverNanos(scale), partition);
+        strikes.add(
+                strike.resolved(nowNanos, Course.of(primary.cutFromPeers(services.nodes())))
+                        .following(primary));
+        for (long after = 20 * MILLI; after < strike.durationNanos(); after *= 2) {
+            burst(nowNanos + after, 2, MILLI, writes, "");
+        }
+        addReads(strike.endNanos() + EpisodeDesigns.AFTER_FAILOVER_NANOS);
     }
 
     public void addQuietTime() {
@@ -291,7 +307,10 @@ public final class BurstPlan {
     /// @return its duration
     private long addStrike(Combination cell, long atNanos, long durationNanos) {
         Strike strike = strike(atNanos, durationNanos, cell.fault());
-        strikes.add(cell.site().hasEvent() ? strike.triggeredBy(trigger(cell)) : strike);
+        strikes.add(
+                calibration.byRole(
+                        cell.site().hasEvent() ? strike.triggeredBy(trigger(cell)) : strike,
+                        cell.site().service()));
         combinations.put(strike.id(), cell);
         return strike.durationNanos();
     }

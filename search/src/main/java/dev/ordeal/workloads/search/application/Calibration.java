@@ -9,6 +9,8 @@ import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.Primary;
+import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.virtual.world.Event;
@@ -49,12 +51,22 @@ public record Calibration(
         List<Cause> causes,
         List<String> callers,
         List<String> completed,
-        List<String> replicated)
+        List<String> replicated,
+        List<Primary> primaries)
         implements Serializable {
     /// Until a survey has reached its end.
     public static final Calibration ASSUMED =
             new Calibration(
-                    20 * MILLI, 20, 2, SECOND, 20, List.of(), List.of(), List.of(), List.of());
+                    20 * MILLI,
+                    20,
+                    2,
+                    SECOND,
+                    20,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of());
 
     /// What slow links may add to an operation, and slow disks again. A healthy stack has no timeouts that short.
     private static final long MAX_ADDED_NANOS = 100 * MILLI;
@@ -116,7 +128,25 @@ public record Calibration(
                 services.all().stream()
                         .filter(service -> replicates(service, events))
                         .map(Service::name)
-                        .toList());
+                        .toList(),
+                Primaries.in(services, events, load.values()));
+    }
+
+    /// The role that one of these nodes has.
+    Optional<Primary> primaryAmong(List<NodeId> nodes) {
+        return primaries.stream()
+                .filter(primary -> nodes.contains(new NodeId(primary.node())))
+                .findFirst();
+    }
+
+    /// Aims a strike at the role that this service had in the survey, as a primary or as its standby. The strikes at a service with several
+    /// nodes need none, because they hit whichever node reaches their event.
+    Strike byRole(Strike strike, String service) {
+        return primaries.stream()
+                .filter(primary -> primary.nodes().contains(Service.nodeName(service)))
+                .findFirst()
+                .map(strike::following)
+                .orElse(strike);
     }
 
     private static List<String> callers(List<Event> events, Services services) {

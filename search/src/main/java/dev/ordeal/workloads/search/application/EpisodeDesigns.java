@@ -2,11 +2,11 @@ package dev.ordeal.workloads.search.application;
 
 import static dev.ordeal.workloads.search.strategy.Window.MILLI;
 
-import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.OutsideFault;
+import dev.ordeal.nemesis.fault.Primary;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.Services;
@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// Makes the episodes of one try, one for each [Experiment].
 public final class EpisodeDesigns {
@@ -36,7 +35,7 @@ public final class EpisodeDesigns {
     private static final long MIN_FAILOVER_NANOS = 90 * SECOND;
 
     /// For a former primary to notice its successor, and to drop what it had accepted alone.
-    private static final long AFTER_FAILOVER_NANOS = 20 * SECOND;
+    static final long AFTER_FAILOVER_NANOS = 20 * SECOND;
 
     /// So many requests are spread over a fault that has no event, and that one request would hardly notice.
     private static final int SPREAD_REQUESTS = 6;
@@ -45,6 +44,7 @@ public final class EpisodeDesigns {
     private final DescribedWorkload workload;
     private final Services services;
     private final Profile profile;
+    private final Calibration calibration;
     private final TimeScale scale;
     private final long fixedNanos;
     private final long operationNanos;
@@ -64,6 +64,7 @@ public final class EpisodeDesigns {
             Rng rng) {
         this.base = base;
         this.profile = profile;
+        this.calibration = calibration;
         this.scale = scale;
         this.fixedNanos = fixedNanos;
         this.rng = rng;
@@ -109,7 +110,11 @@ public final class EpisodeDesigns {
                 experiment.column() == GridFault.CUT_FROM_PEERS
                         ? AFTER_FAILOVER_NANOS
                         : isOverlap ? quietNanos() : 0;
-        return struck.withRecovery(isOverlap ? null : recovery(point.operation(), key))
+        return struck.changingStrike(strike ->
+                        strike.primary() == null
+                                ? calibration.byRole(strike, point.service())
+                                : strike)
+                .withRecovery(isOverlap ? null : recovery(point.operation(), key))
                 .withReads(
                         pause,
                         BurstLoad.repeatableReads(workload, key).stream()
@@ -209,10 +214,20 @@ public final class EpisodeDesigns {
                                             outside.failure(), outside.target(), 100)));
             requests = 1;
         } else if (experiment.column() == GridFault.CUT_FROM_PEERS) {
-            strike = strike.resolved(0, Course.of(cutFromPeers(new NodeId(experiment.node()))));
+            NodeId node = new NodeId(experiment.node());
+            Primary primary = calibration.primaryAmong(List.of(node)).orElse(null);
+            Injection cut =
+                    primary == null ? cutFromPeers(node) : primary.cutFromPeers(services.nodes());
+            strike = strike.resolved(0, Course.of(cut)).following(primary);
         }
+        // This write shows which node is the primary now.
+        List<Request> before =
+                strike.primary() == null
+                        ? prepared.before()
+                        : List.of(request(0, experiment.second(), prepared.key(), 0));
         int count = requests;
-        return prepared.withDisruption(new Disruption(strike, 0, false))
+        return prepared.withBefore(before)
+                .withDisruption(new Disruption(strike, 0, false))
                 .withDuring(
                         IntStream.range(0, count)
                                 .mapToObj(place ->
@@ -226,12 +241,16 @@ public final class EpisodeDesigns {
 
     private Injection cutFromPeers(NodeId node) {
         List<String> callers = profile.callers().getOrDefault(services.of(node).name(), List.of());
-        return new Injection.Cut(
+        return Primary.cutOff(
+                node,
                 services.nodes().stream()
-                        .filter(other ->
-                                !other.equals(node) && !callers.contains(services.of(other).name()))
-                        .flatMap(other -> Stream.of(new Link(node, other), new Link(other, node)))
+                        .filter(other -> !callers.contains(services.of(other).name()))
                         .toList());
+    }
+
+    /// Long enough for a standby to take over.
+    static long failoverNanos(TimeScale scale) {
+        return Math.max(MIN_FAILOVER_NANOS, scale.maxNanos());
     }
 
     /// A probe on the episode's key notices a lock that stays. But it could overwrite what a check program is to read there.
@@ -255,7 +274,7 @@ public final class EpisodeDesigns {
             case SPLIT_WRITES, SMALL_BUFFERS, BROKEN_CONNECTIONS ->
                     SPREAD_REQUESTS * (operationNanos + quietNanos()) + SECOND;
             case FORGOTTEN_CONNECTIONS -> MILLI;
-            case CUT_FROM_PEERS -> Math.max(MIN_FAILOVER_NANOS, scale.maxNanos());
+            case CUT_FROM_PEERS -> failoverNanos(scale);
             case OUTSIDE_LOST, OUTSIDE_429, OUTSIDE_503 ->
                     varies ? LATE_EVENT_NANOS + scale.draw(rng) : LATE_EVENT_NANOS;
             // Each call has a long pause before it, and each reply a long delay, so its partition

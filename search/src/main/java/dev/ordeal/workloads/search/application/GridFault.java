@@ -82,6 +82,12 @@ public enum GridFault {
         return ending() != Ending.NONE;
     }
 
+    /// The partition that stands for [#CUT_FROM_PEERS]; empty if none is allowed.
+    public static Optional<Fault> partitionOf(
+            Service service, List<Fault> allowed, Services services) {
+        return PARTITION.at(new Site(service.name(), Site.IDLE), allowed, services);
+    }
+
     /// The first of its faults that may strike there, aimed at the service; empty if there is none.
     Optional<Fault> at(Site site, List<Fault> allowed, Services services) {
         if (!sites.contains(site.kind())

@@ -86,7 +86,7 @@ public final class Passes {
                         allowed,
                         spec.services());
         profile.points().forEach(point -> sites.add(point.site()));
-        add(ranking.all(calibration.completed()));
+        add(ranking.all(calibration));
         list.endSurvey(Kind.FAULT);
     }
 

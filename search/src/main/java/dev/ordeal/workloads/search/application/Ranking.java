@@ -1,6 +1,8 @@
 package dev.ordeal.workloads.search.application;
 
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Primary;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.workloads.search.trace.Role;
@@ -44,16 +46,14 @@ final class Ranking {
     }
 
     /// Call it once.
-    ///
-    /// @param completed the services that end before the load
-    Map<Experiment, Rank> all(List<String> completed) {
+    Map<Experiment, Rank> all(Calibration calibration) {
         Map<Experiment, Rank> ranks = new LinkedHashMap<>();
         ranks.putAll(at(timed(Site.EVERYWHERE)));
         profile.points().forEach(point -> ranks.putAll(at(point)));
         for (Service service : services.all()) {
-            if (!completed.contains(service.name())) {
+            if (!calibration.completed().contains(service.name())) {
                 ranks.putAll(at(timed(new Site(service.name(), Site.IDLE))));
-                ranks.putAll(failovers(service));
+                ranks.putAll(failovers(service, calibration));
                 if (service.nodes().size() > 1) {
                     ranks.putAll(at(timed(new Site(service.name(), Site.UNDER_LOAD))));
                 }
@@ -176,29 +176,44 @@ final class Ranking {
                                 later.site().equals(point.site()) && later.nth() > point.nth());
     }
 
-    /// Cuts each node off from all but its callers, if it has other peers.
-    private Map<Experiment, Rank> failovers(Service service) {
-        Map<Experiment, Rank> ranks = new LinkedHashMap<>();
-        EventPoint point = timed(new Site(service.name(), Site.UNDER_LOAD));
-        Optional<Fault> partition =
-                GridFault.PARTITION.at(new Site(service.name(), Site.IDLE), allowed, services);
+    /// Cuts a primary off from all but its callers. Without a known primary, it cuts off each node that has other peers.
+    private Map<Experiment, Rank> failovers(Service service, Calibration calibration) {
+        Optional<Primary> primary = calibration.primaryAmong(service.nodes());
+        Site site = new Site(service.name(), Site.UNDER_LOAD);
+        EventPoint point =
+                primary.map(role ->
+                                EventPoint.of(
+                                        site,
+                                        profile.busiestAt(service.name(), role.operations()),
+                                        Role.NO_EVENT))
+                        .orElseGet(() -> timed(site));
         List<String> callers = profile.callers().get(service.name());
-        if (partition.isPresent()
-                && callers != null
-                && !callers.containsAll(profile.peers().getOrDefault(service.name(), List.of()))) {
-            service.nodes().stream()
-                    .limit(NODES_OF_FAILOVERS)
-                    .forEach(node ->
-                            ranks.put(
-                                    new Experiment(
-                                            point,
-                                            GridFault.CUT_FROM_PEERS,
-                                            partition.get(),
-                                            false,
-                                            point.operation(),
-                                            node.name()),
-                                    profile.holdsData(service.name()) ? Rank.FIRST : Rank.THIRD));
-        }
+        boolean hasOtherPeers =
+                callers != null
+                        && !callers.containsAll(
+                                profile.peers().getOrDefault(service.name(), List.of()));
+        List<String> nodes =
+                primary.map(role -> List.of(role.node()))
+                        .orElseGet(() ->
+                                service.nodes().stream()
+                                        .limit(hasOtherPeers ? NODES_OF_FAILOVERS : 0)
+                                        .map(NodeId::name)
+                                        .toList());
+        Rank rank =
+                primary.isPresent() || profile.holdsData(service.name()) ? Rank.FIRST : Rank.THIRD;
+        Map<Experiment, Rank> ranks = new LinkedHashMap<>();
+        GridFault.partitionOf(service, allowed, services)
+                .ifPresent(partition ->
+                        nodes.forEach(node ->
+                                ranks.put(
+                                        new Experiment(
+                                                point,
+                                                GridFault.CUT_FROM_PEERS,
+                                                partition,
+                                                false,
+                                                point.operation(),
+                                                node),
+                                        rank)));
         return ranks;
     }
 

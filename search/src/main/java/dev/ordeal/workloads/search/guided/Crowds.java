@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.Chore;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Primary;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.Service;
@@ -43,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 final class Crowds {
     private static final int TRIES_PER_RANDOM = 5;
     private static final int TRIES_PER_LONG = 10;
+    private static final int TRIES_PER_CUT = 10;
     private static final int MAX_FAILOVERS = 6;
 
     /// Comes after the survey and the first mild try.
@@ -70,6 +72,8 @@ final class Crowds {
     enum Kind {
         SURVEY,
         FAILOVER,
+        /// Each primary loses all but its callers, until a standby has taken over.
+        CUTS_FROM_PEERS,
         BURSTS,
         /// A few faults that outlast the usual timers.
         LONG_FAULTS,
@@ -169,6 +173,9 @@ final class Crowds {
         if (index == FAILOVER_TRY && !failovers().isEmpty()) {
             return Crowd.FAILOVER;
         }
+        if (!cuts().isEmpty() && turns++ % TRIES_PER_CUT == 0) {
+            return new Crowd(Kind.CUTS_FROM_PEERS, List.of());
+        }
         Crowd random =
                 grid.postponesPower()
                         ? new Crowd(Kind.RANDOM_WITHOUT_POWER, List.of())
@@ -198,6 +205,16 @@ final class Crowds {
         return pauses;
     }
 
+    /// The primaries that may be cut off, each with that fault.
+    private Map<Primary, Fault> cuts() {
+        Map<Primary, Fault> cuts = new LinkedHashMap<>();
+        for (Primary primary : calibration.primaries()) {
+            GridFault.partitionOf(services.of(new NodeId(primary.node())), faults, services)
+                    .ifPresent(partition -> cuts.put(primary, partition));
+        }
+        return cuts;
+    }
+
     /// Empty if the try is left to the strategies.
     Optional<Candidate> draw(Crowd crowd, int index) {
         Rng rng = Rng.of(space.base().seed(), index);
@@ -210,6 +227,7 @@ final class Crowds {
                     plan = withAverageRate(plan.until(length));
                     boolean outwaits =
                             crowd.kind != Kind.FAILOVER
+                                    && crowd.kind != Kind.CUTS_FROM_PEERS
                                     && !space.fixed().contains(Space.Part.TIMEOUT)
                                     && pace().isEmpty()
                                     && rng.percent(Weights.PATIENT_CLIENTS_PERCENT);
@@ -246,6 +264,8 @@ final class Crowds {
             plan.addSurvey();
         } else if (crowd.kind == Kind.FAILOVER) {
             failovers().forEach((node, pause) -> plan.addFailover(pause, node));
+        } else if (crowd.kind == Kind.CUTS_FROM_PEERS) {
+            cuts().forEach((primary, partition) -> plan.addCutFromPeers(partition, primary));
         } else if (crowd.history != null) {
             crowd.history.addTo(plan);
         }

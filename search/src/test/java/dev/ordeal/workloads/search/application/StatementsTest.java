@@ -103,7 +103,7 @@ final class StatementsTest {
                         Map.of(),
                         new Profile.Costs(1, 1, 1, 1));
         return new Ranking(profile, List.of("like"), List.of(KILL), Calls.SERVICES)
-                .all(List.of()).entrySet().stream()
+                .all(Calibration.ASSUMED).entrySet().stream()
                         .filter(entry -> entry.getValue() != Ranking.Rank.LATER)
                         .map(entry -> entry.getKey().point().site().event())
                         .toList();

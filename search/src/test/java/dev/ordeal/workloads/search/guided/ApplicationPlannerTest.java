@@ -76,7 +76,8 @@ final class ApplicationPlannerTest {
                         List.of(),
                         List.of("api"),
                         List.of(),
-                        replicated);
+                        replicated,
+                        List.of());
         List<Scenario> plans = new ArrayList<>();
         while (plans.size() < count) {
             for (Scenario plan :
