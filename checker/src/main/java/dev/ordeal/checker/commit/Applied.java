@@ -65,6 +65,7 @@ public record Applied(String node, int incarnation, long nanos, Entry entry) {
                                 : Stream.of(key, value)
                                         .filter(Objects::nonNull)
                                         .map(String::valueOf)
+                                        .filter(part -> !part.isEmpty())
                                         .collect(Collectors.joining("="));
                 return text.isEmpty() ? "an entry" : '"' + text + '"';
             }

@@ -278,7 +278,9 @@ public record RunSpec(
                 new ArrayList<>(level.map(workload::checks).orElseGet(workload::checks));
         if (known != null && !(known instanceof NodeEvidence)) {
             checks.removeAll(FROM_NODES);
+            // A single node has no other log to be compared with.
             Explorable.of(known).invariants().stream()
+                    .filter(invariant -> services().nodes().size() > 1)
                     .flatMap(invariant -> invariant.check().stream())
                     .distinct()
                     .sorted()
