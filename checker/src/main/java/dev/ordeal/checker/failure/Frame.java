@@ -20,6 +20,12 @@ record Frame(String function, String file, Origin origin) {
                     "(?i)(^|\\W)_*((assert|panic|fatal|must|require|raise|throw|ensure|verify)\\w*"
                             + "|check(State|Argument|NotNull)?|fail|die|abort|invariant|unreachable)$");
 
+    /// Functions through which many parts of a program reach a library, such as the client of its database.
+    private static final Pattern WRAPS_LIBRARY =
+            Pattern.compile(
+                    "(?i)(^|\\W)_*(query|sql|exec|execute|run|request|fetch|call|send|retry|tx|(in_?|with_?)?transaction"
+                            + "|with_?(client|connection|retry|retries|lock))$");
+
     /// Frameworks have one such file in each of many directories.
     private static final Pattern COMMON_FILE_NAME =
             Pattern.compile("(__init__|views|models|serializers)\\.py|route\\.[jt]s");
@@ -35,6 +41,10 @@ record Frame(String function, String file, Origin origin) {
 
     boolean raisesForCaller() {
         return RAISES_FOR_CALLER.matcher(function).find();
+    }
+
+    boolean wrapsLibrary() {
+        return WRAPS_LIBRARY.matcher(function).find();
     }
 
     String inWords() {

@@ -22,6 +22,10 @@ final class NodeTraces {
     /// An error whose name does not say that it is one, such as `NotFound`.
     private static final Pattern NAMED = Pattern.compile("([A-Z]\\w*)(?:: (.*))?");
 
+    /// Names that are no label in the last line of a long message, as `Received` is.
+    private static final Pattern NAME_OF_ERROR =
+            Pattern.compile("([A-Z][a-z]+){2,}|Forbidden|Unauthorized|Conflict|Timeout");
+
     /// What V8 calls a function without a name.
     private static final Pattern ANONYMOUS =
             Pattern.compile(".*<anonymous>|Timeout\\._onTimeout|Immediate\\._onImmediate");
@@ -48,8 +52,14 @@ final class NodeTraces {
             return Optional.empty();
         }
         end = afterProperties(lines, end);
+        Matcher named = NAMED.matcher(firstCall > 0 ? lines.get(firstCall - 1) : "");
+        int maxLines =
+                named.matches() && NAME_OF_ERROR.matcher(named.group(1)).matches()
+                        ? 1
+                        : MAX_MESSAGE_LINES;
         for (int start = firstCall - 1;
-                start >= Math.max(0, firstCall - MAX_MESSAGE_LINES);
+                start >= Math.max(0, firstCall - maxLines)
+                        && !precedesError(lines.get(start), named);
                 start--) {
             Matcher error = ERROR.matcher(lines.get(start));
             if (error.find()) {
@@ -58,12 +68,16 @@ final class NodeTraces {
                 return Optional.of(new StackTrace(start, end, kind, message, frames));
             }
         }
-        Matcher named = NAMED.matcher(firstCall > 0 ? lines.get(firstCall - 1) : "");
         if (!named.matches()) {
             return Optional.empty();
         }
         String message = Objects.requireNonNullElse(named.group(2), "");
         return Optional.of(new StackTrace(firstCall - 1, end, named.group(1), message, frames));
+    }
+
+    /// Whether a line is the end of an earlier trace, or the mark below the source of an uncaught error that has a name.
+    private static boolean precedesError(String line, Matcher named) {
+        return CALL.matcher(line).matches() || (named.matches() && line.strip().equals("^"));
     }
 
     /// The properties of an error follow its calls in braces.

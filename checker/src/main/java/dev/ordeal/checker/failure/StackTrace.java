@@ -1,6 +1,10 @@
 package dev.ordeal.checker.failure;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import dev.ordeal.checker.failure.Frame.Origin;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +25,8 @@ public final class StackTrace {
 
     /// The call that happens to allocate last is not the one that leaks.
     private static final Pattern OUT_OF_MEMORY = Pattern.compile("MemoryError|out of memory");
+
+    private static final JsonFactory JSON = new JsonFactory();
 
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
 
@@ -48,11 +54,36 @@ public final class StackTrace {
         List<String> lines = output.stream().map(StackTrace::plain).toList();
         List<StackTrace> traces = new ArrayList<>();
         for (int line = 0; line < lines.size(); ) {
-            Optional<StackTrace> trace = at(lines, line);
+            int index = line;
+            Optional<StackTrace> trace =
+                    inJson(output.get(line))
+                            .map(inside -> inside.spanning(index, index + 1))
+                            .or(() -> at(lines, index));
             trace.ifPresent(traces::add);
             line = Math.max(line + 1, trace.map(StackTrace::endLine).orElse(0));
         }
         return traces;
+    }
+
+    /// The first trace in the strings of a structured log line.
+    private static Optional<StackTrace> inJson(String line) {
+        int start = line.indexOf("{\"");
+        if (start < 0 || !line.contains("\\n")) {
+            return Optional.empty();
+        }
+        try (JsonParser json = JSON.createParser(line.substring(start))) {
+            while (json.nextToken() != null) {
+                if (json.hasToken(JsonToken.VALUE_STRING) && json.getText().contains("\n")) {
+                    List<StackTrace> traces = allIn(json.getText().lines().toList());
+                    if (!traces.isEmpty()) {
+                        return Optional.of(traces.getFirst());
+                    }
+                }
+            }
+        } catch (IOException e) {
+            // It only began like JSON, or it was cut off.
+        }
+        return Optional.empty();
     }
 
     static String plain(String line) {
@@ -103,8 +134,12 @@ public final class StackTrace {
         if (top.function().isEmpty()) {
             return ofUnnamed(top);
         }
+        boolean isPassedOn = origin == Origin.OWN && frames.indexOf(top) > 0 && top.wrapsLibrary();
         return own.stream()
-                .filter(caller -> top.raisesForCaller() && !caller.raisesForCaller())
+                .filter(caller ->
+                        isPassedOn
+                                ? !caller.wrapsLibrary()
+                                : top.raisesForCaller() && !caller.raisesForCaller())
                 .findFirst()
                 .map(caller -> ofCall(top, caller))
                 .orElseGet(() -> new FailureSite("", error, top.inWords(), ""));

@@ -62,7 +62,8 @@ public final class KnownBugs {
             return Optional.empty();
         }
         Stream<Signature> current =
-                Stream.concat(found.possibleBugs().stream(), found.formerBugs().stream())
+                Stream.of(found.possibleBugs(), found.formerBugs(), found.bugsAtFormerSites())
+                        .flatMap(List::stream)
                         .map(BugId::toSignature);
         return Stream.concat(current, legacySignatures(found))
                 .filter(signature -> ids.contains(signature.id()))

@@ -5,8 +5,10 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.cluster.ExitWords;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -63,14 +65,41 @@ public final class Symptoms {
                         .map(piece -> ofKind(finding.check(), piece.kind()));
         Stream<String> rules =
                 isOfNodes(finding.check()) ? Stream.empty() : rules(finding).stream();
-        return Stream.of(of(finding), kinds, rules).flatMap(names -> names);
+        Stream<String> sites =
+                evidence(finding).stream().flatMap(piece -> formerSites(finding.check(), piece));
+        return Stream.of(of(finding), kinds, sites, rules).flatMap(names -> names);
+    }
+
+    /// 0.3.0 named no caller of a function that wraps a library, and read no trace within a JSON log line.
+    static Stream<String> formerSites(String check, Evidence evidence) {
+        FailureSite site = evidence.site();
+        if (site == null || check.equals(SerialCheck.NAME)) {
+            return Stream.empty();
+        }
+        String callee = site.frame().split(", called from ", 2)[0];
+        Stream<FailureSite> ofLines =
+                evidence.nodeFacts().stream()
+                        .map(NodeFact::what)
+                        .filter(line -> line.contains("{\"") && line.contains("\\n"))
+                        .flatMap(line ->
+                                Stream.of("log line", ExitWords.of(1))
+                                        .map(error ->
+                                                new FailureSite(site.service(), error, "", line)));
+        return Stream.concat(
+                        Stream.of(
+                                new FailureSite(
+                                        site.service(), site.error(), callee, site.message())),
+                        ofLines)
+                .filter(former -> !former.equals(site))
+                .map(Symptoms::of);
     }
 
     static String of(String check, Evidence evidence) {
         FailureSite site = evidence.site();
-        if (site == null) {
-            return ofKind(check, evidence.kind());
-        }
+        return site == null ? ofKind(check, evidence.kind()) : of(site);
+    }
+
+    private static String of(FailureSite site) {
         String error =
                 LOST_CONNECTION.matcher(site.error()).matches() ? "connection error" : site.error();
         String message = INVALID_JSON.matcher(site.message()).replaceFirst("invalid JSON");

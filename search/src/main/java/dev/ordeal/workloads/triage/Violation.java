@@ -97,6 +97,15 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
                 .toList();
     }
 
+    /// The ids that 0.3.0 gave to those bugs, if it named their sites otherwise.
+    List<BugId> bugsAtFormerSites() {
+        return allEvidence()
+                .flatMap(evidence -> Symptoms.formerSites(bug.check(), evidence))
+                .flatMap(
+                        site -> possibleBugs().stream().map(possible -> possible.withSymptom(site)))
+                .toList();
+    }
+
     /// The check and the kind of its evidence. For a crash, that is its message and not its site.
     public String cause() {
         return Signature.violation(bug.check(), formerBugs().getFirst().symptom());
@@ -138,6 +147,8 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
                 .filter(evidence ->
                         Symptoms.of(bug.check(), evidence).equals(bug.symptom())
                                 || Symptoms.ofKind(bug.check(), evidence.kind())
-                                        .equals(bug.symptom()));
+                                        .equals(bug.symptom())
+                                || Symptoms.formerSites(bug.check(), evidence)
+                                        .anyMatch(bug.symptom()::equals));
     }
 }
