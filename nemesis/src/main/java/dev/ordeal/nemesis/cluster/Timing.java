@@ -88,6 +88,20 @@ public record Timing(
                 laterRounds);
     }
 
+    /// The same, but a link that heals delivers what it has held.
+    public Timing withoutResets() {
+        return new Timing(
+                latencyNanos,
+                syncNanos,
+                false,
+                branches,
+                startsFast,
+                sleepsWhenIdle,
+                loadTimeoutNanos,
+                backsOff,
+                laterRounds);
+    }
+
     public Timing withCalmSpeeds() {
         return withSpeeds(CALM.latencyNanos, CALM.syncNanos);
     }

@@ -34,6 +34,8 @@ public record TestedCause(
         NONE,
         WITHOUT_FAULT,
         WITHOUT_SECOND_REQUEST,
+        /// The partition ends without resetting the connections that waited for it.
+        WITHOUT_RESET,
         FAULT_BEFORE_WINDOW,
         FAULT_IN_WINDOW,
         FAULT_AFTER_WINDOW
@@ -52,8 +54,10 @@ public record TestedCause(
     /// @param nodes those of the service
     /// @param after null if it does so from the first event on
     /// @param before null if it does so up to the last
+    /// @param untested how many places between them were not tested
     @Internal
-    public record Window(List<String> nodes, @Nullable Point after, @Nullable Point before) {
+    public record Window(
+            List<String> nodes, @Nullable Point after, @Nullable Point before, int untested) {
         public Window {
             nodes = List.copyOf(nodes);
         }

@@ -6,6 +6,7 @@ import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.TestedCause;
 import dev.ordeal.results.record.TestedCause.Change;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -63,7 +64,7 @@ final class Proof {
                         && !run.triage().minimal())) {
             return Optional.of(
                     "It fails if %s, even while no request is running. Without that fault, it does not."
-                            .formatted(FaultWords.condition(strike)));
+                            .formatted(condition().replaceFirst(",$", "")));
         }
         String first = code(operations.getFirst().f());
         boolean needsSecond = needsSecond();
@@ -71,7 +72,7 @@ final class Proof {
         String second = (isSameKind ? "a second " : "") + code(operations.getLast().f());
         String ofFirst = needsSecond && isSameKind ? "the first" : first;
         boolean isOverlap = isOverlap();
-        String what = isOverlap ? second + " runs" : FaultWords.condition(strike);
+        String what = isOverlap ? second + " runs" : condition();
         String also =
                 needsSecond && !isOverlap ? ", and " + second + " is sent " + delayOfSecond() : "";
         TestedCause.Window window = tested.window();
@@ -92,7 +93,14 @@ final class Proof {
                                 place(window.after(), window.before()),
                                 ofFirst,
                                 also,
-                                outside()));
+                                tested(window)));
+    }
+
+    private String condition() {
+        return FaultWords.condition(strike)
+                + (tested.passesWith(Change.WITHOUT_RESET)
+                        ? ", which resets its connections,"
+                        : "");
     }
 
     /// A fault that was not moved is only known to do harm at its own event.
@@ -174,13 +182,38 @@ final class Proof {
         return code(event.startsWith(CALL) ? event.substring(CALL.length()) : event);
     }
 
-    private String outside() {
-        boolean earlier = tested.passesWith(Change.FAULT_BEFORE_WINDOW);
-        boolean later = tested.passesWith(Change.FAULT_AFTER_WINDOW);
-        if (earlier && later) {
-            return " Earlier or later, it does not.";
+    /// The claim goes no further than the experiments. Beyond the places that were tried, there may be another window.
+    private String tested(TestedCause.Window window) {
+        List<String> harmless = new ArrayList<>();
+        for (Change side : List.of(Change.FAULT_BEFORE_WINDOW, Change.FAULT_AFTER_WINDOW)) {
+            tested.experiment(side)
+                    .filter(made -> made.passed() > 0)
+                    .ifPresent(made ->
+                            harmless.add(
+                                    "%s just %s"
+                                            .formatted(
+                                                    made.passed() == 1
+                                                            ? "call"
+                                                            : made.passed() + " calls",
+                                                    side == Change.FAULT_BEFORE_WINDOW
+                                                            ? "before"
+                                                            : "after")));
         }
-        return earlier || later ? " %s, it does not.".formatted(earlier ? "Earlier" : "Later") : "";
+        boolean failsElsewhere =
+                Stream.of(Change.FAULT_BEFORE_WINDOW, Change.FAULT_AFTER_WINDOW)
+                        .flatMap(side -> tested.experiment(side).stream())
+                        .anyMatch(made -> made.failed() > 0);
+        return (window.untested() == 0
+                        ? ""
+                        : " In between, %s not tested."
+                                .formatted(
+                                        window.untested() == 1
+                                                ? "1 call was"
+                                                : window.untested() + " calls were"))
+                + (harmless.isEmpty()
+                        ? ""
+                        : " At the %s, it does not.".formatted(String.join(" and the ", harmless)))
+                + (failsElsewhere ? " Further away, it fails again." : "");
     }
 
     /// How we know, with the counts.
@@ -207,6 +240,7 @@ final class Proof {
             case NONE -> "unchanged";
             case WITHOUT_FAULT -> "without the fault";
             case WITHOUT_SECOND_REQUEST -> "without the second request";
+            case WITHOUT_RESET -> "without the reset";
             case FAULT_BEFORE_WINDOW -> "with the fault earlier";
             case FAULT_IN_WINDOW -> "elsewhere in the window";
             case FAULT_AFTER_WINDOW -> "with the fault later";

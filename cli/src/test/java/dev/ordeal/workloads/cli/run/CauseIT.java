@@ -56,7 +56,7 @@ final class CauseIT {
 
         assertThat(printed)
                 .containsPattern(
-                        "It fails if a second `add` runs after `GET /\\S+` and before `PUT /\\S+` of the first. Earlier or later, it does not.")
+                        "It fails if a second `add` runs after `GET /\\S+` and before `PUT /\\S+` of the first. At the .*just before and the .*just after, it does not.")
                 .contains(
                         "unchanged 2 of 2; without the fault 0 of 1; without the second request 0 of 1");
         assertThat(directory.resolve("results/latest/finding.md"))
@@ -78,7 +78,7 @@ final class CauseIT {
                                 Lists.in(directory, "cold-race"),
                                 struck("hold message", "web", "call PUT *")))
                 .containsPattern(
-                        "It fails if a second `add` runs after `GET /\\S+` and before `PUT /\\S+` of the first. Earlier or later, it does not.")
+                        "It fails if a second `add` runs after `GET /\\S+` and before `PUT /\\S+` of the first. At the .*just before and the .*just after, it does not.")
                 .contains("with the fault earlier 0 of 1; with the fault later 0 of 1");
     }
 
@@ -89,7 +89,7 @@ final class CauseIT {
 
         assertThat(shrink(Lists.in(directory, "rewrites"), episode))
                 .contains(
-                        "It fails if store is killed after `rename backup` and before `write lists` of `add`. Earlier or later, it does not.");
+                        "It fails if store is killed after `rename backup` and before `write lists` of `add`. At the");
         assertThat(directory.resolve("results/latest/finding.md"))
                 .content()
                 .containsSubsequence(
@@ -128,6 +128,6 @@ final class CauseIT {
         assertThat(shrink(service, struck("kill one:worker", "worker", "call POST /send")))
                 .contains("It fails if worker is killed before `POST /send` of `add`.")
                 // The open poll of a dead worker takes the next job, which is a second window.
-                .doesNotContain("Later, it does not");
+                .doesNotContain("just after, it does not.\n");
     }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.Service;
@@ -130,6 +131,14 @@ public final class CauseExperiments {
                 certain.add(counted(Change.WITHOUT_SECOND_REQUEST, alone));
             }
         }
+        Timing timing = plan.timing();
+        if (timing != null && timing.cutsReset() && strike.fault().kind().equals("partition")) {
+            Trials.Result intact =
+                    trials.with(plan.withTiming(timing.withoutResets())).run(List.of(episode));
+            if (intact.failed() || intact.hasTested(0)) {
+                certain.add(counted(Change.WITHOUT_RESET, intact));
+            }
+        }
         if (!isMovable) {
             return result(certain, null, "");
         }
@@ -249,7 +258,10 @@ public final class CauseExperiments {
         return result(
                 experiments,
                 new TestedCause.Window(
-                        struckNodes().stream().map(NodeId::name).toList(), after, before),
+                        struckNodes().stream().map(NodeId::name).toList(),
+                        after,
+                        before,
+                        earlier.skipped() + later.skipped()),
                 "");
     }
 }

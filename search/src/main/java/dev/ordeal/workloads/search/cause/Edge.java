@@ -8,8 +8,9 @@ import java.util.Optional;
 ///
 /// @param passed the gaps beyond it in which the fault did no harm, the nearest first; empty if none was found
 /// @param failures the number of gaps on the way to it that failed
+/// @param skipped the number of those that were not tested
 /// @param failsFurtherOut whether there is another window beyond it
-record Edge(List<Integer> passed, int failures, boolean failsFurtherOut) {
+record Edge(List<Integer> passed, int failures, int skipped, boolean failsFurtherOut) {
     /// Runs the episode with its fault in each of some gaps, in one try.
     interface Probe {
         /// Returns those in which the fault came; empty if the try failed.
@@ -26,7 +27,7 @@ record Edge(List<Integer> passed, int failures, boolean failsFurtherOut) {
         if (nearest.size() > 1) {
             Optional<List<Integer>> result = probe.passed(nearest);
             if (result.isPresent() && result.get().contains(nearest.getFirst())) {
-                return new Edge(result.get(), 0, false);
+                return new Edge(result.get(), 0, 0, false);
             }
         }
         int failing = -1;
@@ -49,15 +50,15 @@ record Edge(List<Integer> passed, int failures, boolean failsFurtherOut) {
             }
         }
         if (passing == gaps.size()) {
-            return new Edge(List.of(), failures, false);
+            return new Edge(List.of(), failures, passing - failures, false);
         }
         List<Integer> passed = new ArrayList<>(List.of(gaps.get(passing)));
         List<Integer> further = gaps.subList(passing + 1, Math.min(gaps.size(), passing + perTry));
         if (further.isEmpty()) {
-            return new Edge(passed, failures, false);
+            return new Edge(passed, failures, passing - failures, false);
         }
         Optional<List<Integer>> result = probe.passed(further);
         result.ifPresent(passed::addAll);
-        return new Edge(passed, failures, result.isEmpty());
+        return new Edge(passed, failures, passing - failures, result.isEmpty());
     }
 }

@@ -38,6 +38,10 @@ record Trials(
         }
     }
 
+    Trials with(Scenario other) {
+        return new Trials(other, check, showsBug, runner);
+    }
+
     Result run(List<Episode> episodes) throws NoVerdictException {
         Try done =
                 runner.apply(

@@ -35,13 +35,14 @@ final class EdgeTest {
 
             assertThat(edge.passed()).isEqualTo(GAPS.subList(end, Math.min(GAPS.size(), end + 4)));
             assertThat(edge.failsFurtherOut()).isFalse();
+            assertThat(edge.failures() + edge.skipped()).isEqualTo(end);
             assertThat(tries).isLessThanOrEqualTo(end == 0 ? 1 : 12);
         }
     }
 
     @Test
     void aSecondWindowIsNotTakenForAPartOfTheFirst() throws Trials.NoVerdictException {
-        assertThat(find(gap -> gap == 2)).isEqualTo(new Edge(List.of(0), 0, true));
+        assertThat(find(gap -> gap == 2)).isEqualTo(new Edge(List.of(0), 0, 0, true));
     }
 
     @Test
