@@ -11,6 +11,7 @@ import java.net.ConnectException;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -74,17 +75,23 @@ public record RequestBody(JsonNode template, List<Part> parts, boolean isCompres
             headers.put(CONTENT_TYPE, form.contentType());
             return isCompressed ? form.payload().gzipped() : form.payload();
         }
-        if (!template.isTextual() || BEGINS_AS_JSON.matcher(template.asText()).lookingAt()) {
-            headers.putIfAbsent(CONTENT_TYPE, "application/json");
-        } else if (!template.asText().isEmpty()) {
-            headers.putIfAbsent(CONTENT_TYPE, "text/plain; charset=utf-8");
-        }
+        defaultType().ifPresent(type -> headers.putIfAbsent(CONTENT_TYPE, type));
         String type = headers.getOrDefault(CONTENT_TYPE, "");
         return encoded(
                 template.isTextual()
                         ? variables.fill(template.asText(), inText(type))
                         : variables.fill(template).toString(),
                 type);
+    }
+
+    /// The type of a text or of JSON, unless a header says otherwise.
+    Optional<String> defaultType() {
+        if (!template.isTextual() || BEGINS_AS_JSON.matcher(template.asText()).lookingAt()) {
+            return Optional.of("application/json");
+        }
+        return template.asText().isEmpty()
+                ? Optional.empty()
+                : Optional.of("text/plain; charset=utf-8");
     }
 
     /// A finished text in the charset of its type.

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.checker.declared.RequestTemplates;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.OwnLoad;
@@ -37,9 +38,7 @@ public final class Variables {
                             DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                     .build();
 
-    private static final Pattern PLACEHOLDER =
-            Pattern.compile(
-                    "\\{(?<plain>\\{\\w+})}|\\{(?<name>[A-Za-z]\\w*)(?::(?<form>number|base64))?}");
+    private static final Pattern PLACEHOLDER = RequestTemplates.PLACEHOLDER;
 
     private final Map<String, @Nullable Object> values = new HashMap<>();
 

@@ -193,6 +193,17 @@ record DatabaseSection(Database login, String service, int port) {
         return ports.stream().filter(listed -> listed.number() == port).findFirst();
     }
 
+    /// The database's own client, as a user would call it. It has no password.
+    String clientCommand() {
+        String client =
+                switch (login.driver()) {
+                    case POSTGRESQL -> "psql -U %s -d %s -Atc";
+                    case MARIADB -> "mariadb -u %s -pPASSWORD %s -NBe";
+                };
+        return (service.isEmpty() ? "" : "docker compose exec -T " + service + " ")
+                + client.formatted(login.user(), login.name());
+    }
+
     /// The log-in for a client of this node.
     Database seenFrom(Placement node, Description description) {
         if (service.isEmpty()) {

@@ -1,10 +1,13 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.checker.declared.RequestTemplates;
 import dev.ordeal.checker.txn.ConsistencyModel;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.systems.operations.BuiltIn;
+import dev.ordeal.systems.operations.SessionRules;
+import dev.ordeal.systems.operations.Templates;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +27,7 @@ final class LoadDescription {
     private static final Duration USUAL_SETTLE = Duration.ofSeconds(1);
 
     private final Section all;
+    private final Duration settle;
 
     /// The name of another system whose client is used; empty: there is a client program.
     final String clientOf;
@@ -57,7 +62,7 @@ final class LoadDescription {
         if (bringsLoad()) {
             operations.requireClaimed(typed.lacking());
         }
-        Duration settle = all.duration("settle").orElse(USUAL_SETTLE);
+        settle = all.duration("settle").orElse(USUAL_SETTLE);
         tests =
                 all.section("tests")
                         .map(section -> new Tests(section, here, operationNames(typed), settle))
@@ -67,6 +72,26 @@ final class LoadDescription {
             ownLoads.put(OwnLoad.TESTS, tests.load);
         }
         claims = withOwnLoads(typed);
+    }
+
+    /// @param address of a service, by its name
+    RequestTemplates templates(UnaryOperator<String> address, String sqlClient) {
+        Map<String, RequestTemplates.Template> byName = new TreeMap<>();
+        operations.byName.forEach((name, described) -> {
+            if (described.call() != null) {
+                byName.put(
+                        name, Templates.of(described.call(), address.apply(described.service())));
+            }
+        });
+        SessionRules rules = operations.sessionRules();
+        return new RequestTemplates(
+                byName,
+                List.copyOf(rules.logins().keySet()),
+                rules.starts(),
+                List.copyOf(rules.environment().keySet()),
+                operations.needsSessions() && rules.sendsCookies(),
+                settle.toMillis(),
+                sqlClient);
     }
 
     private boolean bringsLoad() {

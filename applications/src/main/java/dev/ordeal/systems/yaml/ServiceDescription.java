@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
 import java.util.List;
 import java.util.function.Function;
@@ -19,6 +20,15 @@ record ServiceDescription(
         Function<Placement, Launch> launch,
         Readiness ready,
         List<String> after) {
+    /// `web:8000`, as other services would call it.
+    String clientAddress() {
+        return ports.stream()
+                .filter(port -> port.name().equals(TestedSystem.CLIENT))
+                .findFirst()
+                .map(port -> (name.isEmpty() ? "n1" : name) + ":" + port.number())
+                .orElse(name);
+    }
+
     /// @param nodes the number of nodes, if they are numbered
     static Services services(List<ServiceDescription> all, int nodes) {
         return all.getFirst().name.isEmpty()

@@ -1,5 +1,6 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.checker.declared.RequestTemplates;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Operation;
@@ -12,6 +13,7 @@ import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.ContainerImage;
+import dev.ordeal.nemesis.system.DescribedRequests;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.GracefulStop;
@@ -56,6 +58,7 @@ import org.jspecify.annotations.Nullable;
 class YamlSystem extends DescribedSystem
         implements RunsCommands,
                 ClientSessions,
+                DescribedRequests,
                 HttpStatuses,
                 ContainerImage,
                 Explorable,
@@ -379,6 +382,19 @@ class YamlSystem extends DescribedSystem
     @Override
     public void transcribeTo(Transcript other) {
         transcript = other;
+    }
+
+    @Override
+    public RequestTemplates requestTemplates() {
+        ServiceDescription called = service(usual.clientNodes().getFirst());
+        return description.load.templates(
+                name ->
+                        description.services.stream()
+                                .filter(service -> service.name().equals(name))
+                                .findFirst()
+                                .orElse(called)
+                                .clientAddress(),
+                description.database == null ? "" : description.database.clientCommand());
     }
 
     @Override

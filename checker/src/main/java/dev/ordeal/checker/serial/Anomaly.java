@@ -75,7 +75,8 @@ public record Anomaly(
     ///
     /// @param words for the sentence, after the name of the pair
     /// @param elements the objects of the list that is wrong, each as a JSON text
-    public record Contradiction(String words, List<String> elements) implements Serializable {}
+    public record Contradiction(String words, List<String> elements, boolean haveBothSucceeded)
+            implements Serializable {}
 
     /// Those that violate the check.
     public static List<Anomaly> allIn(Judgement judgement) {

@@ -46,7 +46,8 @@ record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells ce
                                 otherwise.isEmpty()
                                         ? "no order gives these answers with this data"
                                         : String.join(", and ", otherwise)),
-                list.map(DamagedList::rows).orElse(List.of()));
+                list.map(DamagedList::rows).orElse(List.of()),
+                areBothDone(episode));
     }
 
     /// One field that differs from both results, or else one for each. None if the data equals one of them.

@@ -182,6 +182,12 @@ public record RunDirectory(Path path) {
         return nodes().resolve("requests.jsonl");
     }
 
+    /// The requests of the description, with their placeholders.
+    @Internal
+    public Path requestTemplates() {
+        return path.resolve("operations.json");
+    }
+
     public Path verdict() {
         return path.resolve("verdict.json");
     }

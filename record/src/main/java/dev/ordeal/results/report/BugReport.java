@@ -1,12 +1,16 @@
 package dev.ordeal.results.report;
 
 import dev.ordeal.checker.OffendingRows;
+import dev.ordeal.checker.declared.RequestTemplates;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
+import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.results.script.FindingScript;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -37,7 +41,7 @@ final class BugReport {
         report.addCause();
         // This must not reach the script, whose quotes it could change.
         report.paragraphs.replaceAll(Secrets.KNOWN::withoutKnownValues);
-        report.addRequests();
+        report.addScript(facts, directory);
         report.addVersions(facts, directory);
         return String.join("\n\n", report.paragraphs) + "\n";
     }
@@ -66,12 +70,16 @@ final class BugReport {
         ChosenViolation violation = run.violation().orElseThrow();
         String check = "\"" + violation.finding.check() + "\"";
         OffendingRows rows = violation.evidence().rows();
+        String expected =
+                rows == null
+                        ? "the check " + check + " holds."
+                        : rows.expected() + " in the check " + check + ".";
         paragraphs.add(
                 "**Expected:** "
                         + text(
-                                rows == null
-                                        ? "the check " + check + " holds."
-                                        : rows.expected() + " in the check " + check + "."));
+                                run.serialEpisode().isPresent()
+                                        ? "the same result as when the requests run undisturbed, one at a time."
+                                        : expected));
         paragraphs.add("**Seen:** " + text(card.sentence()));
         RowTable table = card.table();
         if (table != null) {
@@ -145,15 +153,45 @@ final class BugReport {
         addBlock("Logged at that time:", cause.logs());
     }
 
-    private void addRequests() {
-        List<String> commands = new CurlCommands(run).of(run.suspects());
-        if (!commands.isEmpty()) {
-            paragraphs.add("## Requests");
-            paragraphs.add(Markdown.block("sh", commands));
-            paragraphs.add(
-                    "Add the cookies or headers of a logged-in user, which are not recorded, and use the ids that your own responses return."
-                            + " `***` stands for a secret.");
+    private void addScript(RunFacts facts, RunDirectory directory) {
+        RequestTemplates templates =
+                StoredJson.find(directory.requestTemplates(), RequestTemplates.class).orElse(null);
+        List<Operation> culprits =
+                run.suspects().stream().sorted(Comparator.comparingInt(Operation::index)).toList();
+        if (templates == null || templates.operations().isEmpty() || culprits.isEmpty()) {
+            return;
         }
+        boolean isRace =
+                culprits.size() == 2
+                        && run.overlap(culprits.getFirst(), culprits.getLast())
+                        && (run.isRace() || run.serialEpisode().isEmpty());
+        FindingScript.Script script =
+                FindingScript.of(
+                        templates,
+                        run.history(),
+                        facts.clients(),
+                        new FindingScript.Case(
+                                culprits,
+                                isRace,
+                                FindingCard.evidence(run).operations().stream()
+                                        .map(run.history()::operation)
+                                        .toList(),
+                                run.serialEpisode().map(SerialEpisode::anomaly).orElse(null)));
+        paragraphs.add("## To reproduce it");
+        if (script.lines().isEmpty()) {
+            paragraphs.add(text("There is no script, because " + script.obstacle() + "."));
+            return;
+        }
+        paragraphs.add(
+                "Run this script with `sh`, against a system whose data you can spare. It needs `curl` and `jq`, the address in `BASE`,"
+                        + " and any other variables that its first lines name."
+                        + (isRace
+                                ? " It sends the two requests one after the other, and then at once, up to `ATTEMPTS` times."
+                                : "")
+                        + (run.isRace() || card.cause().faults().isEmpty()
+                                ? ""
+                                : " It injects no fault: cause the one above yourself."));
+        paragraphs.add(Markdown.block("sh", script.lines()));
     }
 
     private void addVersions(RunFacts facts, RunDirectory directory) {

@@ -38,7 +38,8 @@ final class DamageTest {
                 new TestedCause.Window(
                         List.of("web"),
                         new Point("call SELECT seats", 1),
-                        new Point("call INSERT seats", 1)),
+                        new Point("call INSERT seats", 1),
+                        0),
                 "");
     }
 
@@ -97,7 +98,7 @@ final class DamageTest {
 
         assertThat(report(TracedRun.ofSeatSoldTwice("concert-1")).brief())
                 .containsSubsequence(
-                        "It fails if a second `buy` runs after `SELECT seats` and before `INSERT seats` of the first. Earlier or later, it does not.",
+                        "It fails if a second `buy` runs after `SELECT seats` and before `INSERT seats` of the first. At the call just before and the 4 calls just after, it does not.",
                         "unchanged 2 of 2; without the fault 0 of 1",
                         "the window opens after this",
                         "the window closes with this");
@@ -144,13 +145,11 @@ final class DamageTest {
     }
 
     @Test
-    void theFileForABugTrackerHasTheRequestsButNoSecretAndNoMarkup() throws IOException {
+    void theFileForABugTrackerHasTheCallsButNoSecretAndNoMarkup() throws IOException {
         tested("seats", 0).write(new RunDirectory(folder));
         TracedRun run = TracedRun.ofSeatSoldTwice("concert-1");
-        run.lines.replaceAll(line ->
-                line.replace(
-                        "\"request\":\"POST /orders\"",
-                        "\"request\":\"POST /orders?t=t0ken-of-the-buyer [If-Match: 7] {\\\"note\\\":\\\"it's ``` $(id)\\\"}\""));
+        run.lines.replaceAll(
+                line -> line.replace("POST /orders", "POST /orders?t=t0ken-of-the-buyer"));
         run.withRowIn(
                         "seats",
                         "{\"event\":\"concert-1\",\"seat\":3,\"by\":\"<img> | `x`\",\"password\":\"hunter-22\"}")
@@ -163,9 +162,6 @@ final class DamageTest {
                         "**Expected:** no rows",
                         "| `concert-1` | `3` | `` <img> \\| `x` `` | `***` |",
                         "It fails if a second `buy` runs after `SELECT seats`",
-                        "````sh\n",
-                        "curl -g -X POST \"$BASE\"'/orders?t=***' -H 'If-Match: 7' -H 'Content-Type: application/json' --data-raw '{\"note\":\"it'\\''s ``` $(id)\"}'",
-                        "# #1 buy, while #0 is still running",
                         "- Ordeal: ")
                 .doesNotContain("t0ken", "hunter-22");
         assertThat(new RunDirectory(folder).findingCard())
@@ -173,20 +169,6 @@ final class DamageTest {
                 .doesNotContain("t0ken", "hunter-22");
         assertThat(Markdown.text("<b>[a](b) @maintainer #12 www.example.org"))
                 .isEqualTo("\\<b\\>\\[a\\](b) `@maintainer` `#12` `www.example.org`");
-    }
-
-    @Test
-    void maskingLeavesTheQuotesOfTheScriptAlone() throws IOException {
-        TracedRun run = TracedRun.ofSeatSoldTwice("concert-1");
-        run.lines.replaceAll(line ->
-                line.replace(
-                        "\"request\":\"POST /orders\"",
-                        "\"request\":\"POST /orders $(id) password='x\""));
-        report(run);
-
-        assertThat(new RunDirectory(folder).bugReport())
-                .content()
-                .contains(" --data-raw '$(id) password='\\''***'\n");
     }
 
     @ParameterizedTest

@@ -19,6 +19,7 @@ import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.PlanJson;
@@ -260,6 +261,9 @@ public final class Session {
         Folders.write(directory.plan(), PlanJson.write(scenario));
         UserChecks.write(directory, scenario);
         RunOrigin.write(directory.path(), scenario.spec());
+        scenario.spec()
+                .requestTemplates()
+                .ifPresent(templates -> StoredJson.write(directory.requestTemplates(), templates));
     }
 
     /// Replaces the plan of the record, before it runs again.

@@ -1,6 +1,8 @@
 package dev.ordeal.workloads.plan;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.declared.DeclaredCheck;
+import dev.ordeal.checker.declared.RequestTemplates;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.fault.Control;
@@ -11,6 +13,7 @@ import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.CheckProgram;
+import dev.ordeal.nemesis.system.DescribedRequests;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.FinalChecks;
 import dev.ordeal.nemesis.system.FromImages;
@@ -339,6 +342,14 @@ public record RunSpec(
 
     public FinalChecks finalChecks() {
         return workload.own().map(OwnLoad::checks).orElse(FinalChecks.NONE);
+    }
+
+    /// Empty unless the operations of the system are data.
+    @Internal
+    public Optional<RequestTemplates> requestTemplates() {
+        return KnownSystems.named(system).orElse(null) instanceof DescribedRequests described
+                ? Optional.of(described.requestTemplates())
+                : Optional.empty();
     }
 
     /// The checks that are programs of the user.
