@@ -513,8 +513,6 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <parameters>true</parameters>
-          <!-- The names of local variables are left out, which makes the libraries smaller. -->
-          <debuglevel>source,lines</debuglevel>
           <proc>none</proc>
           <compilerArgs>
             <!-- Texts are joined by plain code. What the JVM would link at the first call of each place, it compiles badly where
