@@ -41,6 +41,7 @@
     <module>lab</module>
     <module>support/proofs</module>
     <module>support/bom</module>
+    <module>bom</module>
   </modules>
 
   <properties>
