@@ -15,24 +15,49 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A primary with an asynchronous standby behind a proxy. Chance decides which of the two begins as the primary.
 final class FailoverIT {
+    private static final String SERVICES =
+            """
+            name: standby
+            services:
+              a: {start: [python3, -S, standby.py, b], ports: [8000]}
+              b: {start: [python3, -S, standby.py, a], ports: [8000]}
+              proxy: {start: [python3, -S, standby.py, a, b], ports: {client: 8000}}
+            """;
+
     @TempDir private Path directory;
+
+    @Test
+    void theFirstPassBeginsWithTheFailover() throws IOException {
+        DescribedService service = new DescribedService(directory);
+        service.write(
+                "standby.py",
+                SERVICES
+                        + """
+                        operations:
+                          add: {http: "POST /rows/{key}/{value}"}
+                        checks:
+                          no row is lost: {each: add, http: "GET /row/{key}/{value}", wait: false}
+                        """);
+
+        assertThat(
+                        service.ordeal(
+                                1,
+                                "explore --system DIR/ordeal.yaml --results DIR/results --seed 1 --tries 2 --shrink 0s"))
+                .containsPattern("VIOLATED: try 1: no row is lost");
+    }
 
     @Test
     void aBuiltInWorkloadGetsAFailoverThatHitsThePrimaryWhateverItsNameIs() throws IOException {
         DescribedService service = new DescribedService(directory);
         service.write(
                 "standby.py",
-                """
-                name: standby
-                services:
-                  a: {start: [python3, -S, standby.py, b], ports: [8000]}
-                  b: {start: [python3, -S, standby.py, a], ports: [8000]}
-                  proxy: {start: [python3, -S, standby.py, a, b], ports: {client: 8000}}
-                claims: {set: linearizable}
-                operations:
-                  add: {http: "POST /rows/{key}/{value}"}
-                  read: {http: "GET /rows/{key}"}
-                """);
+                SERVICES
+                        + """
+                        claims: {set: linearizable}
+                        operations:
+                          add: {http: "POST /rows/{key}/{value}"}
+                          read: {http: "GET /rows/{key}"}
+                        """);
 
         assertThat(
                         service.ordeal(

@@ -39,6 +39,8 @@ def answer(method, path):
     rows = state["rows"].setdefault(path.split("/")[2], [])
     if method == "POST":
         rows.append(path.split("/")[3])
+    if path.startswith("/row/"):
+        return [{"value": row} for row in rows if row == path.split("/")[3]]
     return rows
 
 

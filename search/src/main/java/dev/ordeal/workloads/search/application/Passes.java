@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.search.application;
 
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Primary;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.application.Experiment.Group;
@@ -57,6 +58,7 @@ public final class Passes {
     private final Profile profile;
     private final Ranking ranking;
     private final Share share;
+    private final List<String> primaries;
     private final Set<Site> sites = new HashSet<>();
     private final Map<Experiment, Slot> all = new LinkedHashMap<>();
 
@@ -79,6 +81,7 @@ public final class Passes {
         this.list = list;
         this.profile = profile;
         this.share = share;
+        primaries = calibration.primaries().stream().map(Primary::node).toList();
         ranking =
                 new Ranking(
                         profile,
@@ -140,6 +143,11 @@ public final class Passes {
         if (queue.isEmpty()) {
             return Optional.empty();
         }
+        if (isOfFirstPass && queue.stream().anyMatch(this::isDueFailover)) {
+            queue.removeIf(experiment -> !isDueFailover(experiment));
+            queue.forEach(experiment -> slot(experiment).planned++);
+            return Optional.of(new Turn(queue, true));
+        }
         // The longest untested choose the group, so that short nights get to all of them in turn.
         int oldest = queue.stream().mapToInt(this::lastSearch).min().orElseThrow();
         List<Experiment> due =
@@ -179,6 +187,14 @@ public final class Passes {
                         .thenComparing(Experiment::group)
                         .thenComparingInt(this::placeInTry));
         return Optional.of(new Turn(taken, isOfFirstPass));
+    }
+
+    /// The failover of a primary is the best-known way to lose data, so it gets the first try unless an earlier search has had it.
+    private boolean isDueFailover(Experiment experiment) {
+        return experiment.column() == GridFault.CUT_FROM_PEERS
+                && primaries.contains(experiment.node())
+                && listed(experiment).misses() == 0
+                && !list.earlier.experiments().containsKey(slot(experiment).id);
     }
 
     private boolean isLeftOver(Experiment experiment) {
