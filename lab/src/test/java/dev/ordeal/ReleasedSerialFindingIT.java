@@ -1,0 +1,84 @@
+package dev.ordeal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.ordeal.virtual.kernel.Requirements;
+import dev.ordeal.virtual.kernel.host.FileTrees;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A user upgrades from `2361dd8d`, with a finding of the serial check, its journal, and a night. The stored files lack the pages, and
+/// the fingerprints of programs outside the project.
+@Tag("nightly")
+final class ReleasedSerialFindingIT {
+    private static final String LOST_UPDATE = "e138ca49d3";
+    private static final String STALE_LEASE = "1a178641f2";
+    private static final String RUN = "runs/20270101-151911-likes-operations-hold";
+
+    @TempDir private Path directory;
+
+    private Path project() {
+        return directory.resolve("project");
+    }
+
+    private String ordeal(String arguments) throws IOException, InterruptedException {
+        return NewJvm.ordeal(project(), List.of(arguments.split(" ")));
+    }
+
+    @BeforeEach
+    void copyTheProject() throws IOException {
+        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+        FileTrees.copy(
+                Path.of("src/test/resources/released/2361dd8d/programs"), project(), file -> false);
+    }
+
+    @Test
+    void theKeptFindingIsStillThereUntilItIsFixed() throws Exception {
+        assertThat(ordeal("retest like.json"))
+                .contains("VIOLATED: still there")
+                .endsWith("exit code 1");
+
+        Files.createFile(project().resolve("fixed"));
+        assertThat(ordeal("retest like.json --tries 4"))
+                .contains("not found again")
+                .endsWith("exit code 0");
+    }
+
+    @Test
+    void theRecordKeepsItsViolation() throws Exception {
+        assertThat(ordeal("check night/" + RUN))
+                .containsPattern("VIOLATED: lost update")
+                .endsWith("exit code 1");
+    }
+
+    @Test
+    void aResumedSearchReportsItsFindingOnce() throws Exception {
+        assertThat(
+                        ordeal(
+                                "explore operations --system ordeal.yaml --shrink 0s --results night --resume --keep-going --tries 8 --seed 2026120100000001"))
+                .contains(LOST_UPDATE)
+                .doesNotContain("found, shrinking")
+                .endsWith("exit code 1");
+    }
+
+    @Test
+    void theNextNightKnowsBothBugsAndListsAllResults() throws Exception {
+        assertThat(ordeal("nightly suite.yaml --date 2026-12-02 --revision two --results night"))
+                .contains("KNOWN " + LOST_UPDATE, "KNOWN " + STALE_LEASE)
+                .doesNotContainPattern("NEW .*(serial|lease)");
+
+        assertThat(project().resolve("night/index.html"))
+                .content()
+                .contains("2026-12-01", "2026-12-02", "20270101-151911");
+        assertThat(project().resolve("night/nights/2026-12-01/index.html"))
+                .content()
+                .contains(LOST_UPDATE, STALE_LEASE);
+    }
+}
