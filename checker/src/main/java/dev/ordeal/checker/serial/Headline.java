@@ -36,7 +36,9 @@ record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells ce
             otherwise.add("none has more than " + longest);
         } else if (!quoted.isEmpty()) {
             happened.add(quoted.stream().map(this::fact).collect(Collectors.joining(" and ")));
-            otherwise.add(results(quoted));
+            if (quoted.size() == 1 || otherwise.isEmpty()) {
+                otherwise.add(results(quoted));
+            }
         }
         return new Anomaly.Contradiction(
                 "%s. %s, %s"

@@ -184,7 +184,9 @@ final class HeadlineTest {
                             .anyMatch(row -> !row.cells().get(column).equals(row.cells().get(2)));
                 }
             } else if (anomaly != null) {
-                assertThat(anomaly.sentence()).as("seed %s", seed).doesNotContain("item/");
+                assertThat(anomaly.sentence())
+                        .as("seed %s", seed)
+                        .matches(".*(is refused|with this data)");
             }
         }
         assertThat(quoting).isGreaterThan(200);

@@ -42,9 +42,9 @@ public record RecordedExchange(
 
     /// What the decoder has stated about a request.
     ///
-    /// @param writes the tables or keys that it may change; `*` if it does not name them. Empty in the records of earlier releases
+    /// @param reads and `writes`: the tables or keys that it may read and change; `*` if it does not name them. Empty in the records of earlier releases
     /// @param transaction unique in the run; 0 outside a transaction
-    public record Access(Effect effect, List<String> writes, int transaction) {}
+    public record Access(Effect effect, List<String> reads, List<String> writes, int transaction) {}
 
     /// What the request does to the data of its server.
     public enum Effect {

@@ -167,9 +167,15 @@ public record RecordedExchanges(List<RecordedExchange> all, long leftOut) {
     }
 
     private static RecordedExchange.Access access(JsonNode line) {
-        List<String> writes = new ArrayList<>();
-        line.path("writes").forEach(data -> writes.add(Secrets.KNOWN.masked(data.asText())));
-        return new RecordedExchange.Access(effect(line), writes, line.path("transaction").asInt());
+        return new RecordedExchange.Access(
+                effect(line),
+                names(line.path("reads")),
+                names(line.path("writes")),
+                line.path("transaction").asInt());
+    }
+
+    private static List<String> names(JsonNode list) {
+        return list.valueStream().map(data -> Secrets.KNOWN.masked(data.asText())).toList();
     }
 
     /// Upgrades a record of 0.3.0, which stored only where transactions begin and end.

@@ -37,7 +37,7 @@ final class BriefReport {
         if (serial.isEmpty()) {
             cause.lines().forEach(line -> lines.add("  " + line));
         } else {
-            Stream.of(cause.claim())
+            Stream.concat(Stream.of(cause.claim()), run.conflictsInWords().stream().limit(1))
                     .filter(claim -> !claim.isEmpty())
                     .forEach(claim -> lines.add("  " + claim));
             lines.addAll(serial.getFirst().lines(MAX_FIELDS));

@@ -2,17 +2,21 @@ package dev.ordeal.results.report;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.RecordedExchange;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Shortens a call and its response for a row of [RequestLanes].
 ///
 /// @param keyCalls those on which the page puts its emphasis. Of a wide row, it shows the columns that they set
-record CallTexts(ReportedRun run, Damage damage, List<ServiceCall> keyCalls) {
+record CallTexts(
+        ReportedRun run, Damage damage, List<ServiceCall> keyCalls, List<Conflict> conflicts) {
     private static final int MAX_REQUEST = 110;
     private static final int MAX_RESPONSE = 50;
 
@@ -32,7 +36,7 @@ record CallTexts(ReportedRun run, Damage damage, List<ServiceCall> keyCalls) {
         return keyCalls.contains(call) ? ofUpdate(call, brief) : brief;
     }
 
-    /// A long UPDATE is reduced to the columns about which the key calls disagree.
+    /// A long UPDATE is reduced to the columns of its conflict, or else to those about which the key calls disagree.
     private String ofUpdate(ServiceCall call, String brief) {
         Matcher parts = UPDATE.matcher(call.brief(Integer.MAX_VALUE));
         Set<String> columns = contestedColumns(call.target());
@@ -40,13 +44,16 @@ record CallTexts(ReportedRun run, Damage damage, List<ServiceCall> keyCalls) {
         List<RowValues.Cell> shown =
                 all.stream().filter(cell -> columns.contains(cell.column())).toList();
         // An expression would lose its meaning.
-        if (!parts.matches() || shown.isEmpty() || parts.group(1).matches("(?s).*[(+*/].*")) {
+        if (!parts.matches()
+                || shown.isEmpty()
+                || parts.group(1).replaceAll("'[^']*'", "").matches("(?s).*[(+*/].*")) {
             return brief;
         }
         return "%s SET %s%s%s"
                 .formatted(
                         call.name(),
-                        Descriptions.cut(joined(shown, " = "), MAX_REQUEST),
+                        Descriptions.cut(
+                                RowValues.inWords(shown, " = ", call.request()), MAX_REQUEST),
                         shown.size() < all.size()
                                 ? " and "
                                         + Descriptions.plural(
@@ -60,26 +67,29 @@ record CallTexts(ReportedRun run, Damage damage, List<ServiceCall> keyCalls) {
         return parts.matches() ? RowValues.ofStatement(parts.group(1)).cells() : List.of();
     }
 
-    /// The columns of a table that the key calls set, except those that they all set alike, unless that leaves none.
+    /// The columns of the conflicts in a table, and those that the key calls set differently. If there are none, all that these set.
     private Set<String> contestedColumns(String target) {
+        Set<String> ofConflicts =
+                conflicts.stream()
+                        .filter(conflict -> conflict.write().target().equals(target))
+                        .flatMap(conflict -> conflict.seen().stream())
+                        .map(RowValues.Cell::column)
+                        .collect(Collectors.toSet());
         List<List<RowValues.Cell>> updates =
                 keyCalls.stream()
                         .filter(call -> call.target().equals(target))
                         .map(CallTexts::assignments)
                         .toList();
-        List<RowValues.Cell> all = updates.stream().flatMap(List::stream).toList();
+        List<RowValues.Cell> all =
+                updates.stream().flatMap(List::stream).filter(cell -> !cell.isTime()).toList();
         List<RowValues.Cell> contested =
                 all.stream()
                         .filter(cell -> !updates.stream().allMatch(cells -> cells.contains(cell)))
                         .toList();
-        return (contested.isEmpty() ? all : contested)
-                .stream().map(RowValues.Cell::column).collect(Collectors.toSet());
-    }
-
-    private static String joined(List<RowValues.Cell> cells, String sign) {
-        return cells.stream()
-                .map(cell -> cell.column() + sign + cell.value())
-                .collect(Collectors.joining(", "));
+        Stream<RowValues.Cell> cells =
+                (contested.isEmpty() && ofConflicts.isEmpty() ? all : contested).stream();
+        return Stream.concat(ofConflicts.stream(), cells.map(RowValues.Cell::column))
+                .collect(Collectors.toSet());
     }
 
     /// A long INSERT is reduced to the values of the damage, or else to those that its request had looked for in that table.
@@ -112,14 +122,29 @@ record CallTexts(ReportedRun run, Damage damage, List<ServiceCall> keyCalls) {
                 || call.response().length() <= MAX_RESPONSE) {
             return Optional.empty();
         }
-        Set<String> columns = contestedColumns(call.target());
+        ServiceCall write =
+                conflicts.stream()
+                        .filter(conflict -> conflict.read().equals(call))
+                        .map(Conflict::write)
+                        .findFirst()
+                        .orElse(call);
+        RowValues got = RowValues.ofResponse(call.response());
         List<RowValues.Cell> cells =
-                RowValues.ofStatement(call.response()).cells().stream()
-                        .filter(cell -> columns.contains(cell.column()))
+                contestedColumns(write.target()).stream()
+                        .flatMap(column -> got.cellOf(write.table(), column).stream())
+                        .sorted(
+                                Comparator.comparingInt(cell ->
+                                        call.response()
+                                                .toLowerCase(Locale.ROOT)
+                                                .indexOf(cell.column() + "=")))
                         .toList();
         return cells.isEmpty()
                 ? Optional.empty()
-                : Optional.of("… " + Descriptions.cut(joined(cells, "="), MAX_RESPONSE_TO_CLIENT));
+                : Optional.of(
+                        "… "
+                                + Descriptions.cut(
+                                        RowValues.inWords(cells, "=", call.response()),
+                                        MAX_RESPONSE_TO_CLIENT));
     }
 
     /// Empty for a disk call.

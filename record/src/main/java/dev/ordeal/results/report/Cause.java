@@ -129,7 +129,11 @@ record Cause(
                         isKnown || run.requestLanes().isEmpty()
                                 ? Optional.empty()
                                 : last.lastTouch());
-        return Stream.concat(run.damage().remarks().stream(), ofNodes.flatMap(Optional::stream))
+        return Stream.of(
+                        run.conflictsInWords().stream(),
+                        run.damage().remarks().stream(),
+                        ofNodes.flatMap(Optional::stream))
+                .flatMap(sentences -> sentences)
                 .limit(MAX_OBSERVATIONS)
                 .map(Printable::line)
                 .toList();

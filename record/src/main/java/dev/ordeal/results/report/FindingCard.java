@@ -5,6 +5,7 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.OffendingRows;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
@@ -18,12 +19,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param sentence without the rows that the table has
 /// @param table the offending rows; without traced calls, the operations of the evidence
+/// @param damage the wrong field and the call that a race wrote it with. Findings that agree in it are shown as one bug. Empty if it is unknown
 record FindingCard(
         String system,
         String sentence,
         @Nullable RowTable table,
         Cause cause,
-        RequestLanes.@Nullable Page requests) {
+        RequestLanes.@Nullable Page requests,
+        String damage) {
     private static final int MAX_OPERATIONS = 4;
 
     static Optional<FindingCard> of(ReportedRun run) {
@@ -36,7 +39,19 @@ record FindingCard(
                                 cause,
                                 run.requestLanes()
                                         .map(lanes -> lanes.page().withoutFolded())
-                                        .orElse(null)));
+                                        .orElse(null),
+                                damage(run)));
+    }
+
+    private static String damage(ReportedRun run) {
+        return run.serialEpisode()
+                .map(SerialEpisode::anomaly)
+                .filter(Anomaly::damagesData)
+                .flatMap(anomaly ->
+                        run.requestLanes()
+                                .flatMap(lanes -> lanes.conflicts.damagingCall())
+                                .map(call -> anomaly.damagedField() + " through " + call))
+                .orElse("");
     }
 
     static Evidence evidence(ReportedRun run) {

@@ -360,6 +360,11 @@ public final class ReportedRun {
         return Optional.ofNullable(requestLanes);
     }
 
+    /// What each of two overlapping requests read that the other one wrote.
+    List<String> conflictsInWords() {
+        return requestLanes == null ? List.of() : requestLanes.conflicts.sentences();
+    }
+
     RecordedMessages messages() {
         return messages;
     }

@@ -88,6 +88,7 @@ final class RequestLanes {
     private final @Nullable ServiceCall closing;
     private final List<RequestLane> lanes;
     private final List<Hold> holds;
+    final Conflicts conflicts;
     private final CallTexts texts;
     private final List<Row> rows = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -137,8 +138,9 @@ final class RequestLanes {
                         .filter(Objects::nonNull)
                         .distinct()
                         .toList();
-        CallWeights weights = new CallWeights(run, damage, lanes, marked);
-        texts = new CallTexts(run, damage, weights.keyCalls());
+        conflicts = new Conflicts(run, lanes, marked);
+        CallWeights weights = new CallWeights(run, damage, lanes, marked, conflicts);
+        texts = new CallTexts(run, damage, weights.keyCalls(), conflicts.all);
         addCalls(weights, marked);
         addFaults();
         rows.sort(Comparator.comparingLong(Row::atNanos));

@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// The values of a row that violates a check, and how to recognize them in the text of a request. A short value such as 7 counts only
 /// where the text assigns it to its column.
@@ -15,6 +17,8 @@ record RowValues(List<Cell> cells) {
     private static final Pattern ASSIGNMENT =
             Pattern.compile(
                     "(\\w++)[\\\\\"'`]*+ ?[:=] ?(?:'([^']*+)'|\\\\?\"([^\"\\\\]*+)\\\\?\"(?!\\.)|([\\w.-]++))");
+    private static final Pattern RETURNED =
+            Pattern.compile("(?s)(?:^|[,;:] )(\\w+)=(.*?)(?=[,;] \\w+=|; …|$)");
     private static final Pattern INSERT =
             Pattern.compile("(?is)\\b(?:insert|replace)\\b[^(]*+\\(([^)]*+)\\) ?values ?(?=\\()");
 
@@ -23,6 +27,11 @@ record RowValues(List<Cell> cells) {
 
     /// @param column in lower case; empty if the row is a single value
     record Cell(String column, String value) {
+        /// Most writes set one, which tells nothing.
+        boolean isTime() {
+            return value.matches("(?i)\\d{4}-\\d\\d-\\d\\d.+|current_timestamp|now|1[5-9]\\d{8,}");
+        }
+
         private boolean isDistinctive() {
             boolean hasDigit = value.chars().anyMatch(Character::isDigit);
             return value.length() >= (hasDigit ? 1 : 2) * DISTINCTIVE_LENGTH;
@@ -58,6 +67,16 @@ record RowValues(List<Cell> cells) {
         return new RowValues(List.copyOf(assignments(text)));
     }
 
+    /// The cells of the rows that a database has returned.
+    static RowValues ofResponse(String text) {
+        return new RowValues(
+                RETURNED.matcher(text)
+                        .results()
+                        .map(cell ->
+                                new Cell(cell.group(1).toLowerCase(Locale.ROOT), cell.group(2)))
+                        .toList());
+    }
+
     private static void addCells(String column, JsonNode node, List<Cell> cells) {
         if (node.isObject()) {
             node.properties()
@@ -85,6 +104,37 @@ record RowValues(List<Cell> cells) {
             return 2;
         }
         return cell.isDistinctive() && cell.isWordOf(text) ? 1 : 0;
+    }
+
+    /// The value of a column in a response. An ORM puts an alias of the table before the name of each column.
+    Optional<Cell> cellOf(String table, String column) {
+        String lastWord = stem(table.substring(table.lastIndexOf('_') + 1));
+        return cells.stream()
+                .filter(cell ->
+                        cell.column.equals(column)
+                                || (cell.column.endsWith("_" + column)
+                                        && stem(cell.column.substring(
+                                                        0, cell.column.length() - column.length()))
+                                                .endsWith(lastWord)))
+                .map(cell -> new Cell(column, cell.value))
+                .findFirst();
+    }
+
+    /// The same for `order_lines` and `OrderLine`.
+    static String stem(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "").replaceFirst("s$", "");
+    }
+
+    /// `seat = 3, paid = true`, with the columns as a text spells them.
+    static String inWords(List<Cell> cells, String sign, String text) {
+        return cells.stream()
+                .map(cell -> {
+                    Matcher name =
+                            Pattern.compile("(?i)" + Pattern.quote(cell.column) + "\\b")
+                                    .matcher(text);
+                    return (name.find() ? name.group() : cell.column) + sign + cell.value;
+                })
+                .collect(Collectors.joining(", "));
     }
 
     /// Those that the text assigns to their columns.

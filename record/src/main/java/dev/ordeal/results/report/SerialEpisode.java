@@ -10,6 +10,7 @@ import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.SerialCheck;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The episode of the serial check that a report shows: two requests and their one fault. The other episodes of the run repeat it on other
 /// keys, or are the references with which it was compared.
@@ -69,10 +70,8 @@ record SerialEpisode(
                 .formatted(Descriptions.plural(anomaly.keys().size(), "key"));
     }
 
-    /// The last parts of the paths of the fields that differ, such as `seat`.
+    /// The names in the paths of the fields that differ, such as `orders` and `seat`.
     List<String> fieldNames() {
-        return anomaly.rows().stream()
-                .map(row -> row.field().substring(row.field().lastIndexOf('/') + 1))
-                .toList();
+        return anomaly.rows().stream().flatMap(row -> Stream.of(row.field().split("/"))).toList();
     }
 }

@@ -77,7 +77,21 @@ record ServiceCall(
 
     /// The service with the table, key or path.
     String target() {
-        return to() + " " + decoded().map(RecordedExchange::target).orElse("");
+        return to() + " " + table();
+    }
+
+    /// The table, or the key or path without ids.
+    String table() {
+        return decoded().map(RecordedExchange::target).orElse("");
+    }
+
+    /// Whether it may read what another call writes. The records of earlier releases tell only one table of each call.
+    boolean readsFrom(ServiceCall write) {
+        List<String> reads = decoded().map(exchange -> exchange.access().reads()).orElse(List.of());
+        return to().equals(write.to())
+                && (table().equals(write.table())
+                        || write.is(exchange ->
+                                exchange.access().writes().stream().anyMatch(reads::contains)));
     }
 
     /// The request and the response.

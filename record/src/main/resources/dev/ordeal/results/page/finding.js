@@ -42,7 +42,7 @@ const finding = (() => {
     const unfold = el("input", { type: "checkbox" });
     unfold.addEventListener("change", () => folded.forEach((line) => { line.hidden = !unfold.checked; }));
     const hints = [rows.some((row) => row.inWindow) && "The bar at the left is the window.", "Click a call for its full text.",
-      rows.some((row) => row.weight === "KEY") && "Red marks a held call and its counterpart, an end of the window, or a write of the rows; the mistake may be in another call.",
+      rows.some((row) => row.weight === "KEY") && "Red marks a held call, a read and the write that it missed, an end of the window, or a write of the rows; the mistake may be in another call.",
       mostAreGuesses ? "Most calls were matched to their operations by values and times, which may be wrong." : rows.some((row) => row.guess && !row.folded) && "A guess is matched to its operation by values and times.", ...notes];
     return el("div", {},
       el("table", { class: "requests" },

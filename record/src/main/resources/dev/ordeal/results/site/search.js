@@ -25,10 +25,24 @@
         : bug.brief ? el("pre", {}, bug.brief) : el("p", {}, bug.sentence),
       bug.report ? null : hint(bug.known ? "It was known, so this search made no report of it." : "Its record is not kept here."));
   }
-  if (bugs.length) section("bugs", "Findings", bugs.map(drawBug));
+  /** Pairs that damage the same data through the same call are one bug. */
+  function drawGroup([first, ...others]) {
+    const drawn = drawBug(first);
+    if (others.length) {
+      drawn.append(el("p", {}, el("b", {}, `The same bug in ${plural(others.length, "more pair")}, which damage${others.length > 1 ? "" : "s"} ${first.card.damage} too:`)),
+        el("ul", {}, others.map((bug) => el("li", {}, el("span", { class: "mono" }, bug.id), " ", link("../../" + bug.report, bug.card.sentence)))));
+    }
+    return drawn;
+  }
+  const groups = new Map();
+  for (const bug of bugs) {
+    const key = (!bug.known && bug.card && bug.card.damage) || bug;
+    groups.set(key, [...(groups.get(key) || []), bug]);
+  }
+  if (bugs.length) section("bugs", "Findings", [...groups.values()].map(drawGroup));
   const cards = bugs.filter((bug) => !bug.known && bug.card);
   if (head.verdict === "violated" && cards.length) {
-    const found = bugs.filter((bug) => !bug.known).length;
+    const found = [...groups.values()].filter(([bug]) => !bug.known).length;
     document.querySelector("h1").textContent = found > 1 ? `${plural(found, "finding")} in ${tries(total)}` : cards[0].card.sentence;
   }
   function drawExperiments(kind) {

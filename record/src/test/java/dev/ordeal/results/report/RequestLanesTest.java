@@ -102,7 +102,7 @@ final class RequestLanesTest {
                 "web",
                 1,
                 "SELECT event",
-                "name=a" + rest.replace(" = ", "=") + ", closed=0");
+                "name=a" + rest.replace(" = ", "=").replace("'", "") + ", closed=0");
         run.heldQuery(17, 46, 1, update.formatted("b", 0), "UPDATE 1");
         run.query(26, 30, "web", 2, update.formatted("a", 1), "UPDATE 1");
 
@@ -112,6 +112,44 @@ final class RequestLanesTest {
                         "#0 sent UPDATE event, which was held back",
                         "#1 web → db: UPDATE event SET name = a, closed = 1 and 3 more columns WHERE id = 7",
                         "#0 web → db: UPDATE event SET name = b, closed = 0 and 3 more columns WHERE id = 7");
+    }
+
+    @Test
+    void eachRequestShowsWhatItReadThatTheOtherWrote() throws IOException {
+        TracedRun run = new TracedRun(1, 2).withFault("hold message", 17, 45);
+        String line =
+                "Line_createdAt=2027-01-02 10:00:00, Line_sku=lamp-with-a-long-name, Line_leftToShip=1, Order_leftToShip=5";
+        run.query(11, 12, "web", 1, "SELECT order_line WHERE id = 8", "Line_leftToShip=3");
+        run.query(13, 14, "web", 1, "SELECT order_line WHERE id = 7", line);
+        run.query(15, 16, "web", 1, "SELECT settings", "tax=0");
+        run.heldQuery(17, 46, 1, "INSERT parcel (line) VALUES (7)", "INSERT 1");
+        run.query(22, 24, "web", 2, "SELECT parcel WHERE line = 7", "no rows");
+        run.query(
+                26,
+                30,
+                "web",
+                2,
+                "UPDATE order_line SET leftToShip = 0, createdAt = '2027-01-02 11:00:00' WHERE id = 7",
+                "UPDATE 1");
+        RequestLanes lanes = lanes(run);
+
+        assertThat(lanes.conflicts.sentences())
+                .containsExactly(
+                        "`buy` (#0) read `order_line` with `leftToShip = 1` before the write of `leftToShip = 0` by `buy` (#1) took effect.",
+                        "`buy` (#1) searched `parcel` for `line = 7` before the write of such a row by `buy` (#0) took effect.");
+        assertThat(lanes.page().rows())
+                .filteredOn(row -> row.weight() == CallWeights.Weight.KEY)
+                .extracting(RequestLanes.Row::response)
+                .containsExactly("… leftToShip=1", "no rows", "UPDATE 1", "INSERT 1");
+    }
+
+    @Test
+    void aReadAfterTheOtherWriteIsNoConflict() throws IOException {
+        TracedRun run = new TracedRun(1, 2).withFault("hold message", 17, 45);
+        run.heldQuery(17, 46, 1, "UPDATE event SET sold = 3 WHERE id = 7", "UPDATE 1");
+        run.query(60, 64, "web", 2, "SELECT event WHERE id = 7", "sold=3");
+
+        assertThat(lanes(run).conflicts.all).isEmpty();
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.workloads.search.guided.Discovery;
 import dev.ordeal.workloads.search.guided.Reach;
 import dev.ordeal.workloads.search.guided.SearchBounds;
 import dev.ordeal.workloads.search.guided.SearchSummary;
@@ -50,9 +51,16 @@ final class SearchText {
                         out.printf(
                                 "  %s without a verdict, such as %s: %s%n",
                                 doubt.tries(), doubt.plan(), Printable.line(doubt.cause())));
-        summary.discoveries()
-                .forEach(found ->
-                        out.printf("  %s: %s%n", found.run(), Printable.line(found.label())));
+        for (List<Discovery> bug : Discovery.byBug(summary.discoveries())) {
+            if (bug.size() > 1) {
+                out.printf(
+                        "  one bug in %s pairs, which damage %s:%n",
+                        bug.size(), Printable.line(bug.getFirst().damage()));
+            }
+            String indent = bug.size() > 1 ? "    " : "  ";
+            bug.forEach(found ->
+                    out.printf("%s%s: %s%n", indent, found.run(), Printable.line(found.label())));
+        }
         summary.known()
                 .forEach(found -> out.printf("  known: %s%n", Printable.line(found.label())));
         SearchBounds bounds = summary.bounds();

@@ -1,6 +1,9 @@
 package dev.ordeal.workloads.search.guided;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -11,6 +14,7 @@ import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.results.report.Summary;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.regression.RegressionFile;
@@ -20,8 +24,11 @@ import dev.ordeal.workloads.triage.Triaged;
 import dev.ordeal.workloads.triage.Violation;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 /// @param signature null in the files of earlier releases
 /// @param anomaly null unless the serial check has found it
 /// @param leavesDataRight whether only the answers of that anomaly are wrong
+/// @param damage the wrong field and the call that wrote it, as its report names them; empty if it does not
 public record Discovery(
         int index,
         String cause,
@@ -44,7 +52,9 @@ public record Discovery(
         boolean hasPowerFailure,
         @Nullable Signature signature,
         @JsonInclude(JsonInclude.Include.NON_NULL) Anomaly.@Nullable Kind anomaly,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean leavesDataRight) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean leavesDataRight,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                String damage) {
     /// What the user's own checks and crashes show comes first, and then lost updates and duplicates.
     static final Comparator<Discovery> MOST_SERIOUS_FIRST =
             Comparator.comparing(Discovery::leavesDataRight)
@@ -67,7 +77,26 @@ public record Discovery(
                 violation.plan().plan().needs(Control.POWER),
                 found.signature(),
                 anomaly.map(Anomaly::kind).orElse(null),
-                anomaly.filter(serial -> !serial.damagesData()).isPresent());
+                anomaly.filter(serial -> !serial.damagesData()).isPresent(),
+                found instanceof Confirmed confirmed ? damageOf(confirmed.directory()) : "");
+    }
+
+    private static String damageOf(RunDirectory run) {
+        return StoredJson.find(run.findingCard(), ObjectNode.class)
+                .map(card -> card.path("damage").asText())
+                .orElse("");
+    }
+
+    /// Pairs that damage the same data through the same call are one bug for a reader, although each keeps its id.
+    public static List<List<Discovery>> byBug(List<Discovery> all) {
+        Map<Object, List<Discovery>> bugs = new LinkedHashMap<>();
+        for (Discovery found : all) {
+            bugs.computeIfAbsent(
+                            found.damage.isEmpty() ? bugs.size() : found.damage,
+                            first -> new ArrayList<>())
+                    .add(found);
+        }
+        return List.copyOf(bugs.values());
     }
 
     /// The named services that lost power in the recorded run.
@@ -108,7 +137,8 @@ public record Discovery(
                         hasPowerFailure,
                         recordedBug(results, system).map(BugId::toSignature).orElse(null),
                         anomaly,
-                        leavesDataRight);
+                        leavesDataRight,
+                        damage);
     }
 
     private Optional<BugId> recordedBug(Path results, String system) {
@@ -133,7 +163,8 @@ public record Discovery(
                 hasPowerFailure,
                 signature,
                 anomaly,
-                leavesDataRight);
+                leavesDataRight,
+                damage);
     }
 
     /// The same for all findings of one bug.

@@ -107,7 +107,8 @@ public record SearchSummary(
                             .formatted(
                                     discoveries.getFirst().index(),
                                     discoveries.getFirst().sentence());
-            return discoveries.size() == 1 ? first : discoveries.size() + " causes; " + first;
+            int bugs = Discovery.byBug(discoveries).size();
+            return bugs == 1 ? first : bugs + " causes; " + first;
         }
         return whyUndecided()
                 .orElse(

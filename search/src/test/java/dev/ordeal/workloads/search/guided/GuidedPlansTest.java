@@ -189,7 +189,7 @@ final class GuidedPlansTest {
     void theMostSeriousFindingsComeFirstAlsoInTheFileOfAShard() {
         List<Discovery> found =
                 Stream.of(Anomaly.Kind.WRONG_STATE, Anomaly.Kind.LOST_UPDATE, null)
-                        .map(kind -> new Discovery(1, "", "", "", 0, false, null, kind, false))
+                        .map(kind -> new Discovery(1, "", "", "", 0, false, null, kind, false, ""))
                         .toList();
         Reach reach = summary(1, "", true, /* interrupted= */ false).reach();
         SearchSummary summary =

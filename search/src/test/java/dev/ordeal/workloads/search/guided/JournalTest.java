@@ -95,7 +95,7 @@ final class JournalTest {
         Path project = Path.of("../lab/src/test/resources/released/365a9e97/programs");
         String system = project.resolve("store/ordeal.yaml").toString();
         String run = "moved/runs/20261230-225943-my-store-register-partition";
-        Discovery finding = new Discovery(1, "", "", run, 0, false, null, null, false);
+        Discovery finding = new Discovery(1, "", "", run, 0, false, null, null, false, "");
 
         assertThat(finding.identified(project.resolve("night"), system).label())
                 .endsWith("my-store: linearizable register: stale read, needs a delay");

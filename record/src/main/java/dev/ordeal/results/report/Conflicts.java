@@ -1,0 +1,178 @@
+package dev.ordeal.results.report;
+
+import static dev.ordeal.results.report.Descriptions.code;
+
+import dev.ordeal.results.record.RecordedExchange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// For each of two overlapping requests, what it read that the other one wrote. Requests share much data, so this keeps the few
+/// conflicts that are nearest to the damage.
+final class Conflicts {
+    private static final int MAX_PER_REQUEST = 2;
+
+    final List<Conflict> all = new ArrayList<>();
+
+    private final ReportedRun run;
+    private final List<RequestLane> lanes;
+    private final List<ServiceCall> marked;
+
+    /// The names in the paths of the wrong fields, in letters only.
+    private final List<String> damaged;
+
+    /// @param marked the ends of the window, and the calls that were held back
+    Conflicts(ReportedRun run, List<RequestLane> lanes, List<ServiceCall> marked) {
+        this.run = run;
+        this.lanes = lanes;
+        this.marked = marked;
+        damaged =
+                run.serialEpisode().stream()
+                        .flatMap(episode -> episode.fieldNames().stream())
+                        .map(RowValues::stem)
+                        .toList();
+        if (lanes.size() == 2 && (run.isRace() || !marked.isEmpty())) {
+            add(lanes.getFirst(), lanes.getLast());
+            add(lanes.getLast(), lanes.getFirst());
+        }
+    }
+
+    private void add(RequestLane reader, RequestLane writer) {
+        List<ServiceCall> reads =
+                own(reader).filter(call -> call.is(RecordedExchange::isRead)).toList();
+        List<Conflict> found = new ArrayList<>();
+        for (ServiceCall write :
+                own(writer).filter(call -> call.is(RecordedExchange::isWrite)).toList()) {
+            ServiceCall end = endOf(write, writer);
+            if (end.is(
+                    exchange -> exchange.access().effect() != RecordedExchange.Effect.ROLLBACK)) {
+                reads.reversed().stream()
+                        .filter(read -> read.lastNanos() < end.arrivedNanos())
+                        .flatMap(read -> Conflict.of(read, write).stream())
+                        .forEach(found::add);
+            }
+        }
+        Set<String> tables = new HashSet<>();
+        found.stream()
+                .sorted(
+                        Comparator.comparingInt(
+                                        (Conflict conflict) -> -relevance(conflict, reader, writer))
+                                .thenComparing(conflict ->
+                                        !leadsToWrite(conflict.read(), conflict.write(), reader)))
+                .filter(conflict ->
+                        (tables.isEmpty() || conflict.hasColumns())
+                                && tables.add(conflict.write().target()))
+                .limit(MAX_PER_REQUEST)
+                .forEach(all::add);
+    }
+
+    private Stream<ServiceCall> own(RequestLane lane) {
+        return lane.calls().stream().filter(call -> !run.isPassedOn(call));
+    }
+
+    /// The call with which a write takes effect, or is undone.
+    private static ServiceCall endOf(ServiceCall write, RequestLane lane) {
+        return write.transactionAmong(lane.calls()).getLast();
+    }
+
+    private int relevance(Conflict conflict, RequestLane reader, RequestLane writer) {
+        ServiceCall write = conflict.write();
+        boolean namesDamage =
+                Stream.concat(
+                                Stream.of(write.table()),
+                                conflict.written().stream().map(RowValues.Cell::column))
+                        .map(RowValues::stem)
+                        .anyMatch(name ->
+                                damaged.stream()
+                                        .anyMatch(field ->
+                                                name.equals(field)
+                                                        || (field.length() > 3
+                                                                && name.endsWith(field))));
+        return (conflict.hasColumns() ? 4 : 0)
+                + (namesDamage ? 3 : 0)
+                + (marked.stream().anyMatch(mark -> mark.name().equals(write.name())) ? 2 : 0)
+                + (leadsToWrite(conflict.read(), write, reader) ? 1 : 0)
+                + (marked.contains(endOf(write, writer)) ? 1 : 0);
+    }
+
+    /// Whether the reader goes on to write the same data itself.
+    private boolean leadsToWrite(ServiceCall read, ServiceCall other, RequestLane reader) {
+        return ownWrite(read, other, reader).isPresent();
+    }
+
+    private Optional<ServiceCall> ownWrite(
+            ServiceCall read, ServiceCall other, RequestLane reader) {
+        return own(reader)
+                .filter(call ->
+                        call.is(RecordedExchange::isWrite)
+                                && call.target().equals(other.target())
+                                && call.sentNanos() > read.sentNanos())
+                .min(Comparator.comparing(call -> !call.name().equals(other.name())));
+    }
+
+    /// The reads and the writes.
+    Set<ServiceCall> calls() {
+        Set<ServiceCall> calls = new HashSet<>();
+        for (Conflict conflict : all) {
+            calls.addAll(List.of(conflict.read(), conflict.write()));
+            RequestLane reader = laneOf(conflict.read());
+            if (all.stream()
+                    .noneMatch(other ->
+                            reader.calls().contains(other.write())
+                                    && other.write().target().equals(conflict.write().target()))) {
+                ownWrite(conflict.read(), conflict.write(), reader).ifPresent(calls::add);
+            }
+        }
+        return calls;
+    }
+
+    private RequestLane laneOf(ServiceCall call) {
+        return lanes.getFirst().calls().contains(call) ? lanes.getFirst() : lanes.getLast();
+    }
+
+    /// One for each conflict, and one for two that mirror each other.
+    List<String> sentences() {
+        List<String> sentences = new ArrayList<>();
+        for (Conflict conflict : all) {
+            boolean isMirrored =
+                    all.stream()
+                            .anyMatch(other ->
+                                    !laneOf(other.read()).equals(laneOf(conflict.read()))
+                                            && other.readInWords().equals(conflict.readInWords())
+                                            && other.writeInWords()
+                                                    .equals(conflict.writeInWords()));
+            sentences.add(
+                    "%s %s before the %s by %s took effect."
+                            .formatted(
+                                    isMirrored ? "Each request" : nameOf(conflict.read()),
+                                    conflict.readInWords(),
+                                    conflict.writeInWords(),
+                                    isMirrored ? "the other" : nameOf(conflict.write())));
+        }
+        return sentences.stream().distinct().toList();
+    }
+
+    /// The call through which the damage came, as far as the conflicts tell: `UPDATE stock_level`.
+    Optional<String> damagingCall() {
+        return all.stream()
+                .max(
+                        Comparator.comparingInt((Conflict conflict) ->
+                                        relevance(
+                                                conflict,
+                                                laneOf(conflict.read()),
+                                                laneOf(conflict.write())))
+                                .thenComparing(conflict -> conflict.write().name()))
+                .map(conflict -> conflict.write().name());
+    }
+
+    private String nameOf(ServiceCall call) {
+        RequestLane lane = laneOf(call);
+        return call.operation() < 0
+                ? lane.name()
+                : code(run.history().f(call.operation())) + " (" + lane.name() + ")";
+    }
+}
