@@ -1,0 +1,102 @@
+// Ordeal's helper injects clock and network faults into one real node. It needs no library and no other program.
+//
+//   ordeal-helper processes   serves a node whose processes have marks; only for its clock
+//   ordeal-helper container   serves the node whose PID and network namespaces it shares
+//   ordeal-helper trial       prints `ok` if this machine lets it shift clocks, and otherwise the reason
+//   ordeal-helper init …      and `timeout …` run programs in the node's own container; see init.c
+//   ordeal-helper exists PATH
+//   ordeal-helper sleep
+//
+// A server reads lines `ID VERB NUMBERS…`, and responds with `ID + RESULT` or `ID - REASON`. After the line `quit`, or when its input
+// ends because Ordeal was killed, it undoes its changes and exits.
+//
+//   clock AHEAD DRIFT MARK…           sets the wall clock; see struct shift
+//   ahead                             the number of processes, and how far ahead their clocks are
+//   links (ADDRESS DELAY LOST)…       impairs exactly these links
+//   port                              the UDP port for the probes of other helpers
+//   send ADDRESS PORT SENDER COUNT    sends probes
+//   count SENDER                      how many probes have arrived from a sender
+//   ping ADDRESS PORT                 responds only when the other helper has
+#include <linux/poll.h>
+#include <linux/signalfd.h>
+
+#include "helper.h"
+
+static void handle(char *line) {
+  const char *verb = line, *arguments, *result = "";
+  long request = parse_number(&verb);
+  for (arguments = verb; *arguments > ' '; arguments++) {}
+  if (*arguments) *(char *)arguments++ = 0;
+  failure[0] = 0;
+  if (equals(verb, "clock")) {
+    set_clock(arguments);
+  } else if (equals(verb, "ahead")) {
+    result = read_clock();
+  } else if (!owns_all_processes) {
+    fail("only the links of a container can be changed");
+  } else if (equals(verb, "links")) {
+    set_links(arguments);
+  } else if (equals(verb, "port")) {
+    result = format("%d", probe_port());
+  } else if (equals(verb, "send")) {
+    send_probes(arguments);
+  } else if (equals(verb, "count")) {
+    result = format("%d", count_probes(number(arguments)));
+  } else if (equals(verb, "ping")) {
+    send_ping(request, arguments);
+    return;
+  } else {
+    fail("unknown request");
+  }
+  print(1, failure[0] ? format("%d - %s\n", request, failure) : format("%d + %s\n", request, result));
+}
+
+// Returns false at the end of the input.
+static int read_requests(void) {
+  static char input[16384];
+  static long size;
+  long count = sys(read, 0, input + size, sizeof input - (unsigned long)size), begin = 0;
+  if (count <= 0) return 0;
+  size += count;
+  for (long at = 0; at < size; at++) {
+    if (input[at] != '\n') continue;
+    input[at] = 0;
+    if (equals(input + begin, "quit")) return 0;
+    handle(input + begin);
+    begin = at + 1;
+  }
+  size -= begin;
+  memcpy(input, input + begin, (size_t)size);
+  return 1;
+}
+
+static int serve(void) {
+  // Signals for all processes of the node, or for Ordeal's process group, are not meant for the helper.
+  sys(rt_sigprocmask, SIG_SETMASK, &(unsigned long){~0UL}, 0, 8);
+  long stops = sys(signalfd4, -1, &(unsigned long){1UL << (SIGCHLD - 1)}, 8, SFD_NONBLOCK);
+  while (1) {
+    struct signalfd_siginfo details;
+    sys(read, stops, &details, sizeof details);
+    long for_clock = serve_clock(), for_links = serve_links(), next = for_clock < for_links ? for_clock : for_links;
+    long left = next - nanos(CLOCK_MONOTONIC);
+    struct __kernel_timespec timeout = {left < 0 ? 0 : left / SECOND, left < 0 ? 0 : left % SECOND};
+    struct pollfd inputs[] = {{0, POLLIN, 0}, {(int)stops, POLLIN, 0}, {(int)tun, POLLIN, 0}, {(int)probe_socket, POLLIN, 0}};
+    sys(ppoll, inputs, COUNT(inputs), next == NEVER ? 0 : &timeout);
+    if (inputs[0].revents && !read_requests()) break;
+  }
+  restore_clock();
+  return 0;
+}
+
+int main(int count, char **arguments) {
+  const char *mode = count > 1 ? arguments[1] : "";
+  owns_all_processes = equals(mode, "container");
+  if (owns_all_processes || equals(mode, "processes")) return serve();
+  if (equals(mode, "trial")) return try_clock();
+  if (equals(mode, "init") && count > 6) return run_node(arguments + 2);
+  if (equals(mode, "timeout") && count > 3) return run_with_timeout(arguments + 2);
+  if (equals(mode, "exists") && count > 2) return sys(faccessat, AT_FDCWD, arguments[2], 0) != 0;
+  while (equals(mode, "sleep")) sleep_nanos(3600 * SECOND);
+  print(2, "only Ordeal starts this program\n");
+  return 2;
+}
