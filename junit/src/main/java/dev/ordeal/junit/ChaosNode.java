@@ -58,7 +58,7 @@ public interface ChaosNode {
 
     /// Why messages from other nodes to it cannot be blocked; empty if they can.
     default Optional<String> whyNoCuts() {
-        return Optional.of("cutting links needs ChaosLinks for processes, or root for containers");
+        return Optional.of("cutting links needs containers, or ChaosLinks for processes");
     }
 
     /// Blocks messages from the other node to this one.

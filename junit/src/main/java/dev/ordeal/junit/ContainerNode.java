@@ -5,25 +5,36 @@ import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.Ports;
+import dev.ordeal.nemesis.Link;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.docker.ContainerEngine;
+import dev.ordeal.nemesis.docker.ContainerFaults;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached.State;
-import dev.ordeal.systems.fetch.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
 
-/// This machine's firewall cuts links in the container's network, so the image needs nothing for it.
+/// A container of Testcontainers. Its image needs nothing for faults, since [ContainerFaults] injects those of links and clocks.
 final class ContainerNode implements ChaosNode {
-    private static final Duration PROBE_TIME = Duration.ofSeconds(5);
+    private static final Duration PROBE_TIME = Duration.ofMillis(300);
+
+    /// What the two ends of a single link are called for their helpers.
+    private static final Link LINK = new Link(new NodeId("sender"), new NodeId("receiver"));
 
     private final GenericContainer<?> container;
     private final int port;
+
+    /// The helpers of the links that a caller has cut with [#cutFrom], by their sender. Ordeal's own faults do not use them.
+    private final Map<ChaosNode, ContainerFaults> cuts = new ConcurrentHashMap<>();
 
     /// Its address since the last start. It is kept, because clients ask for each connection and the engine answers slowly.
     private @Nullable Address known;
@@ -45,7 +56,11 @@ final class ContainerNode implements ChaosNode {
         return container.getDockerClient();
     }
 
-    private String id() {
+    ContainerEngine engine() {
+        return ContainerEngine.of(client());
+    }
+
+    String id() {
         return container.getContainerId();
     }
 
@@ -120,63 +135,48 @@ final class ContainerNode implements ChaosNode {
 
     @Override
     public Optional<String> whyNoCuts() {
-        try {
-            inside("iptables", "-w", "-L", "INPUT", "-n");
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of(
-                    "links are cut by nsenter and iptables, as root, where the engine runs on this machine: "
-                            + e.getMessage());
-        }
+        return Optional.empty();
     }
 
     @Override
     public void cutFrom(ChaosNode other) throws IOException {
-        drop(other, "-I");
+        openTo(other);
+        ContainerFaults link = helpers(other, this);
+        cuts.put(other, link);
+        try {
+            link.cut(Set.of(LINK));
+        } catch (ClusterException e) {
+            openTo(other);
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     @Override
-    public void openTo(ChaosNode other) throws IOException {
-        drop(other, "-D");
-    }
-
-    /// @param how `-I` adds the rule, and `-D` deletes it
-    private void drop(ChaosNode other, String how) throws IOException {
-        for (String address : addresses(other)) {
-            inside("iptables", "-w", how, "INPUT", "-s", address, "-j", "DROP");
+    public void openTo(ChaosNode other) {
+        ContainerFaults link = cuts.remove(other);
+        if (link != null) {
+            link.close();
         }
     }
 
     @Override
     public boolean reaches(ChaosNode other) {
-        try {
-            List<String> addresses = addresses(other);
-            if (addresses.isEmpty()) {
-                return false;
-            }
-            String place = addresses.getFirst() + "/" + ((ContainerNode) other).port;
-            inside("timeout", "0.3", "bash", "-c", "exec 3<>/dev/tcp/" + place);
-            return true;
+        try (ContainerFaults link = helpers(this, other)) {
+            return link.reaches(LINK, PROBE_TIME);
         } catch (IOException e) {
             return false;
         }
     }
 
-    private static List<String> addresses(ChaosNode other) throws IOException {
-        if (!(other instanceof ContainerNode node)) {
+    private static ContainerFaults helpers(ChaosNode from, ChaosNode to) throws IOException {
+        if (!(from instanceof ContainerNode sender && to instanceof ContainerNode receiver)) {
             throw new IOException("links are cut between containers only");
         }
-        return node.inspect().getNetworkSettings().getNetworks().values().stream()
-                .map(network -> network.getIpAddress())
-                .filter(Objects::nonNull)
-                .filter(address -> !address.isEmpty())
-                .toList();
-    }
-
-    private void inside(String... command) throws IOException {
-        Long pid = inspect().getState().getPidLong();
-        List<String> words = new ArrayList<>(List.of("nsenter", "-t", String.valueOf(pid), "-n"));
-        words.addAll(List.of(command));
-        Commands.run(words, Path.of("."), PROBE_TIME);
+        ContainerFaults link =
+                new ContainerFaults(
+                        sender.engine(), Path.of(""), node -> sender.state() != State.DOWN);
+        link.started(LINK.from(), sender.id(), address -> true);
+        link.started(LINK.to(), receiver.id(), address -> true);
+        return link;
     }
 }

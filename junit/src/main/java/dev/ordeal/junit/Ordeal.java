@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.attached.AttachedCluster;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.jvm.JvmCluster;
 import dev.ordeal.nemesis.system.Placement;
@@ -191,9 +192,12 @@ public final class Ordeal {
     public Ordeal chaos(String faults, ChaosNode... nodes) {
         refuseNodes();
         // A mistyped name is reported before anything starts.
-        var unused = Faults.parse(faults);
+        boolean needsClocks =
+                Faults.parse(faults).stream()
+                        .anyMatch(fault -> fault.needs().contains(Control.CLOCK));
         OwnNodes system = new OwnNodes(List.of(nodes));
-        ClusterSpec spec = new ClusterSpec(nodes.length, folder.resolve("nodes"), system);
+        ClusterSpec plain = new ClusterSpec(nodes.length, folder.resolve("nodes"), system);
+        ClusterSpec spec = needsClocks && system.engine().isPresent() ? plain.withClocks() : plain;
         begin(loop -> AttachedCluster.create(spec.allowing(allowed), loop)).faults(faults);
         return this;
     }

@@ -3,6 +3,8 @@ package dev.ordeal.junit;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
+import dev.ordeal.nemesis.docker.ContainerEngine;
+import dev.ordeal.nemesis.docker.InContainers;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.Claims;
@@ -19,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// The test's nodes, as a system that already runs.
-final class OwnNodes implements Attached {
+final class OwnNodes implements Attached, InContainers {
     private final SortedMap<NodeId, ChaosNode> nodes = new TreeMap<>();
 
     OwnNodes(List<ChaosNode> all) {
@@ -31,6 +33,18 @@ final class OwnNodes implements Attached {
 
     private ChaosNode node(NodeId id) {
         return Objects.requireNonNull(nodes.get(id));
+    }
+
+    @Override
+    public Optional<ContainerEngine> engine() {
+        return nodes.values().stream().allMatch(ContainerNode.class::isInstance)
+                ? nodes.values().stream().findFirst().map(node -> ((ContainerNode) node).engine())
+                : Optional.empty();
+    }
+
+    @Override
+    public String container(NodeId id) {
+        return ((ContainerNode) node(id)).id();
     }
 
     @Override

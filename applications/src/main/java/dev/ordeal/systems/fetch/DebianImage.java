@@ -32,17 +32,20 @@ public final class DebianImage {
     }
 
     private static void write(Path folder, String more, String... packages) throws IOException {
-        String all = String.join(" ", "iptables", String.join(" ", packages));
-        String dockerfile =
+        String base =
                 """
                 ARG BASE_IMAGE=debian:bookworm-slim
                 FROM $BASE_IMAGE
+                """;
+        String install =
+                """
                 RUN dpkg -s PACKAGES >/dev/null 2>&1 || { \\
                       apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends PACKAGES && \\
                       rm -rf /var/lib/apt/lists/*; \\
                     }
                 """
-                        .replace("PACKAGES", all);
+                        .replace("PACKAGES", String.join(" ", packages));
+        String dockerfile = packages.length == 0 ? base : base + install;
         Files.writeString(folder.resolve("Dockerfile"), dockerfile + more + "\n");
     }
 }

@@ -2,6 +2,8 @@ package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.docker.ContainerEngine;
+import dev.ordeal.nemesis.docker.InContainers;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.systems.fetch.Commands;
@@ -21,7 +23,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /// A described system whose nodes already run, or are started by a compose file.
-class AttachedSystem extends YamlSystem implements Attached {
+class AttachedSystem extends YamlSystem implements Attached, InContainers {
     private static final int CONNECT_MILLIS = 300;
     private static final String RUNNING = "running";
 
@@ -77,6 +79,21 @@ class AttachedSystem extends YamlSystem implements Attached {
     }
 
     @Override
+    public Optional<ContainerEngine> engine() {
+        return nodes.areContainers() ? Optional.of(ContainerEngine.ofCommand()) : Optional.empty();
+    }
+
+    @Override
+    public String container(NodeId node) throws IOException {
+        return nodes.container(node);
+    }
+
+    @Override
+    public boolean cutsLinksItself() {
+        return nodes.has("cut");
+    }
+
+    @Override
     public boolean removesItsNodes() {
         return nodes.areTemporary();
     }
@@ -96,8 +113,18 @@ class AttachedSystem extends YamlSystem implements Attached {
         return switch (ability) {
             case KILL -> lacking("kill", "start");
             case PAUSE -> lacking("pause", "resume");
-            case CUT -> lacking("cut", "open").or(() -> lacking("probe", "probe"));
+            case CUT ->
+                    lacking("cut", "open")
+                            .or(() ->
+                                    nodes.areContainers()
+                                            ? Optional.empty()
+                                            : lacking("probe", "probe"));
         };
+    }
+
+    @Override
+    public boolean probesLinksItself() {
+        return nodes.has("probe");
     }
 
     private Optional<String> lacking(String does, String undoes) {

@@ -54,7 +54,7 @@ final class ComposedNodes extends ForeignNodes {
         this.services = compose.nodes();
         this.ports = ports;
 
-        useDocker(ports);
+        useDocker();
     }
 
     @Override

@@ -229,7 +229,7 @@ final class Description {
                                                         here,
                                                         ports)));
         if (foreign.isPresent()) {
-            Stream.of("start", "environment", "files", "links", "nodes")
+            Stream.of("start", "environment", "files", "data_files", "links", "nodes")
                     .forEach(key ->
                             all.refuse(
                                     key,

@@ -2,8 +2,6 @@ package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Address;
-import dev.ordeal.nemesis.system.TestedSystem;
-import dev.ordeal.nemesis.system.TestedSystem.Port;
 import dev.ordeal.systems.fetch.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,6 +26,8 @@ abstract class ForeignNodes {
     /// By verb: `kill`, `start`, …. They may have the placeholders `{id}`, `{n}`, `{container}` and `{began}`, the time at which the run
     /// began in seconds since 1970, or for links `{from}`, `{to}`, `{from_container}` and `{to_container}`.
     final Map<String, List<String>> commands = new HashMap<>();
+
+    private boolean areContainers;
 
     ForeignNodes(Path here) {
         this.here = here;
@@ -70,10 +70,14 @@ abstract class ForeignNodes {
                 : Commands.run(words, here, limit);
     }
 
-    /// Adds the commands for containers of a Docker engine on this machine. This machine's firewall cuts links in the network of the
-    /// receiving container, which needs root but nothing in the image. Each sender has its own chain of rules, because its address
-    /// can change when it restarts.
-    final void useDocker(List<Port> ports) {
+    /// Whether each node is a container of the engine that the command `docker` reaches.
+    final boolean areContainers() {
+        return areContainers;
+    }
+
+    /// Adds the commands for containers. Their links and clocks need none.
+    final void useDocker() {
+        areContainers = true;
         commands.put("kill", List.of("docker", "kill", "--signal", "KILL", "{container}"));
         commands.put("stop", List.of("docker", "stop", "{container}"));
         commands.put("start", List.of("docker", "start", "{container}"));
@@ -86,39 +90,9 @@ abstract class ForeignNodes {
                 inspect(
                         "{{if eq .State.Status \"running\"}}something started it again{{else}}"
                                 + "{{if .State.OOMKilled}}out of memory, {{end}}exit code {{.State.ExitCode}}{{end}}"));
-        commands.put(
-                "cut",
-                inNetwork(
-                        "{to_container}",
-                        "sh -c \"iptables -w -N from-{from}; iptables -w -F from-{from}"
-                                + " && iptables -w -A from-{from} -s $(address {from_container}) -j DROP"
-                                + " && iptables -w -I INPUT -j from-{from}\""));
-        commands.put("open", inNetwork("{to_container}", "iptables -w -D INPUT -j from-{from}"));
-        int peer =
-                ports.stream()
-                        .filter(port -> port.name().equals(TestedSystem.PEER))
-                        .findFirst()
-                        .or(() -> ports.stream().findFirst())
-                        .map(Port::number)
-                        .orElse(1);
-        commands.put(
-                "probe",
-                inNetwork(
-                        "{from_container}",
-                        "timeout 0.3 bash -c \"exec 3<>/dev/tcp/$(address {to_container})/%s\""
-                                .formatted(peer)));
     }
 
     private static List<String> inspect(String format) {
         return List.of("docker", "inspect", "--format", format, "{container}");
-    }
-
-    private static List<String> inNetwork(String container, String command) {
-        return List.of(
-                "sh",
-                "-c",
-                "address() { docker inspect --format '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' $1; }; "
-                        + "nsenter -t $(docker inspect --format '{{.State.Pid}}' %s) -n %s"
-                                .formatted(container, command));
     }
 }

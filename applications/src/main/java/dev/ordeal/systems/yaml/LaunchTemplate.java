@@ -10,12 +10,13 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The `start`, `environment` and `files` of a service, and how it is stopped.
+/// The `start`, `environment` and `files` of a service, how it is stopped, and which of its files may be damaged.
 record LaunchTemplate(
         List<Template> start,
         Map<String, Template> environment,
         Map<String, Template> files,
-        GracefulStop stop)
+        GracefulStop stop,
+        List<String> dataFiles)
         implements Function<Placement, Launch> {
     @Override
     public Launch apply(Placement node) {

@@ -25,7 +25,8 @@ final class NamedServices {
                     "leader",
                     "chores",
                     "stop_signal",
-                    "stop_grace_period");
+                    "stop_grace_period",
+                    "data_files");
 
     private final Section file;
     private final UserCommands commands;

@@ -31,7 +31,7 @@ final class RunningNodes extends ForeignNodes {
         attach.section("nodes")
                 .ifPresent(all -> all.keys().forEach(id -> readNode(all, id, ports)));
         if (!containers.isEmpty() && containers.size() == addresses.size()) {
-            useDocker(ports);
+            useDocker();
         }
         OF_NODES.forEach(verb -> readCommand(attach, verb, "id", "n", "container", "began"));
         OF_LINKS.forEach(

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.LinkRouting;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /// Reads the keys that describe the nodes of one service: those below its name, or those of a file without `services`.
@@ -83,7 +85,33 @@ final class ServiceReader {
             }
         }
         return new LaunchTemplate(
-                start, environment, files, start.isEmpty() ? GracefulStop.DEFAULT : gracefulStop());
+                start,
+                environment,
+                files,
+                start.isEmpty() ? GracefulStop.DEFAULT : gracefulStop(),
+                start.isEmpty() ? List.of() : dataFiles());
+    }
+
+    private List<String> dataFiles() {
+        List<String> patterns = service.optionalTexts("data_files").orElse(List.of());
+        for (String pattern : patterns) {
+            if (!isRelativeGlob(pattern)) {
+                service.problem(
+                        "data_files",
+                        "data_files: \"%s\" must be a path or a pattern relative to {data}, such as wal/*.log"
+                                .formatted(pattern));
+            }
+        }
+        return patterns;
+    }
+
+    private static boolean isRelativeGlob(String pattern) {
+        try {
+            var unused = FileSystems.getDefault().getPathMatcher("glob:" + pattern);
+            return !pattern.matches("(/|\\.\\.?/|\\{data}|\\{folder}).*");
+        } catch (PatternSyntaxException e) {
+            return false;
+        }
     }
 
     private GracefulStop gracefulStop() {

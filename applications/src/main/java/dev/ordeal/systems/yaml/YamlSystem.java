@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.ContainerImage;
+import dev.ordeal.nemesis.system.DataFiles;
 import dev.ordeal.nemesis.system.DescribedRequests;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Explorable;
@@ -61,6 +62,7 @@ class YamlSystem extends DescribedSystem
                 DescribedRequests,
                 HttpStatuses,
                 ContainerImage,
+                DataFiles,
                 Explorable,
                 CallsOutside,
                 RunPreferences,
@@ -224,11 +226,16 @@ class YamlSystem extends DescribedSystem
     }
 
     @Override
+    public Optional<String> imageName() {
+        return Optional.ofNullable(description.image).map(DescribedImage::name);
+    }
+
+    @Override
     public Path imageFolder() {
         if (description.image == null) {
             throw new ClusterException(
                     name()
-                            + " has no container image: add  docker: {packages: [python3]}  or  docker: {build: DIRECTORY}  to its description, or use another --cluster");
+                            + " has no container image: add  docker: {image: NAME},  docker: {packages: [python3]}  or  docker: {build: DIRECTORY}  to its description, or use another --cluster");
         }
         return description.image.directory(name());
     }
@@ -253,6 +260,13 @@ class YamlSystem extends DescribedSystem
         return service(node).launch() instanceof LaunchTemplate launch
                 ? launch.stop()
                 : GracefulStop.DEFAULT;
+    }
+
+    @Override
+    public List<String> dataFiles(NodeId node) {
+        return service(node).launch() instanceof LaunchTemplate launch
+                ? launch.dataFiles()
+                : List.of();
     }
 
     @Override

@@ -151,6 +151,7 @@ public abstract class ClusterContract extends NodeLifeContract {
         Set<String> asked = new HashSet<>();
         return Faults.all().stream()
                 .filter(this::canBeDoneToRealNodes)
+                .filter(fault -> !fault.needs().contains(Control.DAMAGE_FILES))
                 .filter(fault -> !fault.equals(FLIP) && !fault.equals(DUPLICATE))
                 .filter(fault -> Boolean.getBoolean("ordeal.nightly") || asked.add(verb(fault)))
                 .toList();
@@ -176,11 +177,12 @@ public abstract class ClusterContract extends NodeLifeContract {
                         Control.PAUSE,
                         Control.LEADER,
                         Control.DAMAGE_DISK,
+                        Control.DAMAGE_FILES,
                         Control.MEMBERSHIP,
                         Control.ELECTION_TIMEOUT,
                         Control.REPEAT);
         if (clocks()) {
-            controls.add(Control.CLOCK);
+            controls.addAll(Set.of(Control.CLOCK, Control.WALL_CLOCK));
         }
         if (disks()) {
             controls.addAll(

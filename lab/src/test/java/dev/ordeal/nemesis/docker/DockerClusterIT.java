@@ -29,7 +29,8 @@ final class DockerClusterIT extends ClusterContract {
 
     @Override
     protected Set<Impairment> troubles() {
-        return EnumSet.of(Impairment.FLAPPING);
+        return EnumSet.of(
+                Impairment.FLAPPING, Impairment.SLOW, Impairment.SLOW_LINK, Impairment.LOSSY);
     }
 
     @Override
@@ -52,7 +53,7 @@ final class DockerClusterIT extends ClusterContract {
         DockerClient docker =
                 LabelledResources.client(
                         DefaultDockerClientConfig.createDefaultConfigBuilder().build());
-        String label = LabelledResources.DIRECTORY + "=" + directory;
+        String label = OwnerLabels.DIRECTORY + "=" + directory;
         List<String> names = new ArrayList<>();
         LabelledResources.containers(docker, label)
                 .forEach(container -> names.add("container " + container.getId()));

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.cluster.FakeTime;
 import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.fault.Impairment;
+import dev.ordeal.nemesis.process.ProcessClocks;
 import dev.ordeal.systems.raft.OrdealRaft;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -25,7 +26,7 @@ final class NetnsClusterIT extends ClusterContract {
 
     @Override
     protected boolean clocks() {
-        return FakeTime.library().isPresent();
+        return ProcessClocks.whyNot().isEmpty() || FakeTime.library().isPresent();
     }
 
     @Override

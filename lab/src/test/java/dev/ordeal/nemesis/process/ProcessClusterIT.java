@@ -20,6 +20,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +38,7 @@ final class ProcessClusterIT extends ClusterContract {
 
     @Override
     protected boolean clocks() {
-        return FakeTime.library().isPresent();
+        return ProcessClocks.whyNot().isEmpty() || FakeTime.library().isPresent();
     }
 
     @Override
@@ -78,11 +79,19 @@ final class ProcessClusterIT extends ClusterContract {
 
     /// What libfaketime leaves of a process that is killed would end another that gets its id.
     @Test
-    void aKilledNodeWhoseClockCouldBeSetLeavesNoSharedMemory(@TempDir Path directory) {
-        assumeTrue(clocks());
+    void libfaketimeStandsInForTheHelperAndLeavesNoSharedMemory(@TempDir Path directory) {
+        assumeTrue(FakeTime.library().isPresent());
         EventLoop loop = new EventLoop();
         ClusterSpec spec = new ClusterSpec(1, directory, system()).withClocks();
-        try (LiveCluster cluster = ProcessCluster.create(spec, loop)) {
+        ProcessHost withoutPtrace =
+                new ProcessHost(spec) {
+                    @Override
+                    protected Optional<String> whyNoShifts() {
+                        return Optional.of("ptrace is forbidden");
+                    }
+                };
+        // The start fails unless the node's clock can be set.
+        try (LiveCluster cluster = new LiveCluster(spec, loop, withoutPtrace)) {
             loop.runUntil(cluster.start());
             Injection killed = new Injection.Killed(cluster.nodes());
             String runs = loop.runUntil(cluster.probe(killed, false)).evidence();

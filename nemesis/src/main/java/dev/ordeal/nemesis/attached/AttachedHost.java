@@ -7,17 +7,22 @@ import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.cluster.PublishedHost;
+import dev.ordeal.nemesis.docker.ContainerFaults;
+import dev.ordeal.nemesis.docker.InContainers;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.Attached.Ability;
+import dev.ordeal.nemesis.system.WallClocks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -25,8 +30,10 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Injects and lifts faults with the commands of an [Attached] system. It knows when each node was last started.
+/// Injects and lifts faults with the commands of an [Attached] system, and with [ContainerFaults] if its nodes are [InContainers]. It knows
+/// when each node was last started.
 final class AttachedHost extends PublishedHost<String> {
     private static final long LOG_NANOS = 5_000_000_000L;
 
@@ -41,11 +48,28 @@ final class AttachedHost extends PublishedHost<String> {
     /// Each log as it was last fetched.
     private final Map<NodeId, String> lastLogs = new ConcurrentHashMap<>();
 
+    /// Null unless the nodes are containers.
+    private final @Nullable ContainerFaults containers;
+
+    /// The same, unless the system cuts links itself.
+    private final @Nullable ContainerFaults network;
+
     private boolean begun;
 
     AttachedHost(ClusterSpec spec, Attached system) {
         super(spec);
         this.system = system;
+        Optional<InContainers> inContainers =
+                system instanceof InContainers own ? Optional.of(own) : Optional.empty();
+        containers =
+                inContainers
+                        .flatMap(InContainers::engine)
+                        .map(engine ->
+                                new ContainerFaults(
+                                        engine, spec.directory(), node -> life(node) != Life.DEAD))
+                        .orElse(null);
+        network =
+                inContainers.filter(InContainers::cutsLinksItself).isPresent() ? null : containers;
     }
 
     private static <T> T ask(ClusterException.Work<T> answer) {
@@ -63,6 +87,11 @@ final class AttachedHost extends PublishedHost<String> {
     @Override
     public void prepare() {
         begun = true;
+        Optional<String> whyNoClocks =
+                containers != null && spec.clocks() ? containers.enableClocks() : Optional.empty();
+        if (whyNoClocks.isPresent()) {
+            throw new ClusterException(whyNoClocks.get());
+        }
         act(() -> system.begin(spec.notes()));
     }
 
@@ -86,12 +115,21 @@ final class AttachedHost extends PublishedHost<String> {
         started.put(node, system.startedAt(node));
     }
 
+    /// A container loses its helper when it ends.
+    private void noteStart(NodeId node) {
+        locate(node);
+        if (containers != null) {
+            String container = ask(() -> ((InContainers) system).container(node));
+            containers.started(node, container, address -> true);
+        }
+    }
+
     @Override
     public boolean cameBack(NodeId node) {
         if (system.startedAt(node).equals(started.get(node))) {
             return false;
         }
-        locate(node);
+        noteStart(node);
         return true;
     }
 
@@ -99,7 +137,7 @@ final class AttachedHost extends PublishedHost<String> {
     @Override
     public void start(NodeId node) {
         if (life(node) == Life.RUNNING) {
-            locate(node);
+            noteStart(node);
             return;
         }
         if (whyNot(Control.KILL).isPresent()) {
@@ -107,7 +145,7 @@ final class AttachedHost extends PublishedHost<String> {
                     "%s of %s is not running: start it first".formatted(node, system.name()));
         }
         act(() -> system.start(node));
-        locate(node);
+        noteStart(node);
         for (Link link : List.copyOf(cut)) {
             if (link.touches(node)) {
                 cutAgain(link);
@@ -175,6 +213,10 @@ final class AttachedHost extends PublishedHost<String> {
 
     @Override
     public void cut(Set<Link> links) {
+        if (network != null) {
+            network.cut(links);
+            return;
+        }
         for (Link link : List.copyOf(cut)) {
             if (!links.contains(link)) {
                 open(link);
@@ -187,6 +229,33 @@ final class AttachedHost extends PublishedHost<String> {
                 cut(link);
             }
         }
+    }
+
+    @Override
+    public Set<Control> impairments() {
+        return network == null ? Set.of() : ContainerFaults.IMPAIRMENTS;
+    }
+
+    @Override
+    public void impair(LinkTrouble trouble) {
+        if (network != null) {
+            network.impair(trouble);
+        }
+    }
+
+    @Override
+    public Optional<Map<Link, Integer>> arrivals(Set<Link> links, int packets) {
+        return Optional.ofNullable(network).map(helpers -> helpers.arrivals(links, packets));
+    }
+
+    @Override
+    public void setClock(NodeId node, long aheadNanos, double rate) {
+        Objects.requireNonNull(containers).clocks().set(node, aheadNanos, rate);
+    }
+
+    @Override
+    public Optional<WallClocks> shiftedClocks() {
+        return Optional.ofNullable(containers).map(helpers -> helpers.clocks().reader(system));
     }
 
     @Override
@@ -253,7 +322,11 @@ final class AttachedHost extends PublishedHost<String> {
     @Override
     public Optional<String> whyNot(Control control) {
         return switch (control) {
-            case CLOCK -> Optional.of("Ordeal does not touch the clocks of attached nodes");
+            case CLOCK ->
+                    Optional.of(
+                                    "Ordeal shifts the clocks of attached nodes only if all of them are containers")
+                            .filter(why -> containers == null);
+            case CUT -> network == null ? system.whyNot(Ability.CUT) : Optional.empty();
             case STOP -> system.whyNoStop();
             default -> system.whyNot(Ability.valueOf(control.name()));
         };
@@ -261,7 +334,11 @@ final class AttachedHost extends PublishedHost<String> {
 
     @Override
     public boolean reaches(Link link, Duration timeout) throws IOException {
-        return system.reaches(link, timeout);
+        if (containers == null
+                || (network == null && ((InContainers) system).probesLinksItself())) {
+            return system.reaches(link, timeout);
+        }
+        return containers.reaches(link, timeout);
     }
 
     /// Heals everything, and continues after a failure.
@@ -271,6 +348,9 @@ final class AttachedHost extends PublishedHost<String> {
             return;
         }
         List<RuntimeException> failures = new ArrayList<>();
+        if (containers != null) {
+            attempt(failures, containers::close);
+        }
         if (!system.removesItsNodes()) {
             List.copyOf(cut).forEach(link -> attempt(failures, () -> open(link)));
             published.keySet().forEach(node -> attempt(failures, () -> revive(node)));

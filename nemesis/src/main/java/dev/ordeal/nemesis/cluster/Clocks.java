@@ -34,7 +34,7 @@ final class Clocks {
     private @Nullable Future<?> ticking;
 
     interface Dial {
-        void set(NodeId node, long aheadNanos) throws IOException;
+        void set(NodeId node, long aheadNanos, double rate) throws IOException;
     }
 
     interface Reader {
@@ -50,7 +50,7 @@ final class Clocks {
 
     /// Prepares the clocks before the nodes start for the first time.
     void allRight(Collection<NodeId> nodes) {
-        nodes.forEach(node -> set(node, 0));
+        nodes.forEach(node -> set(node, 0, 1));
     }
 
     /// Checks that the clocks of these nodes can be set. They must be right.
@@ -58,9 +58,9 @@ final class Clocks {
         for (NodeId node : nodes) {
             try {
                 ClockReading before = reader.read(node);
-                set(node, -TRIAL_NANOS);
+                set(node, -TRIAL_NANOS, 1);
                 long moved = reader.read(node).wallGainedNanos(before);
-                set(node, 0);
+                set(node, 0, 1);
                 long left = reader.read(node).wallGainedNanos(before);
                 if (Math.abs(moved + TRIAL_NANOS) > TRIAL_TOLERANCE_NANOS
                         || Math.abs(left) > TRIAL_TOLERANCE_NANOS) {
@@ -102,7 +102,10 @@ final class Clocks {
     }
 
     private void tick() {
-        aheadNanos(struck, time.getAsLong()).forEach(this::set);
+        Map<NodeId, Double> rates = new TreeMap<>();
+        struck.keySet().forEach(skew -> skew.nodes().forEach(node -> rates.put(node, skew.rate())));
+        aheadNanos(struck, time.getAsLong())
+                .forEach((node, ahead) -> set(node, ahead, rates.getOrDefault(node, 1.0)));
     }
 
     /// The offset of each wrong clock, from its newest injection.
@@ -115,9 +118,9 @@ final class Clocks {
         return ahead;
     }
 
-    private void set(NodeId node, long aheadNanos) {
+    private void set(NodeId node, long aheadNanos, double rate) {
         try {
-            dial.set(node, aheadNanos);
+            dial.set(node, aheadNanos, rate);
         } catch (IOException e) {
             throw new UncheckedIOException("the clock of " + node + " cannot be set", e);
         }

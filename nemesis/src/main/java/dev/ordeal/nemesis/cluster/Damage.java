@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -21,6 +22,9 @@ final class Damage {
     private final NodeHost host;
     private final RandomGenerator random;
 
+    /// The damage that a node may repair, and that is undone if it cannot.
+    final DamagedFiles files;
+
     /// The changes on the disks of nodes that have not started since.
     private final Map<NodeId, Flip> unread = new ConcurrentHashMap<>();
 
@@ -30,16 +34,29 @@ final class Damage {
         this.spec = spec;
         this.host = host;
         this.random = random;
+        this.files = new DamagedFiles(spec, host, random);
     }
 
     /// Flips a bit on the disk of each of these dead nodes, but damages at most `most` nodes in all.
     void flip(Collection<NodeId> victims, int most) {
         for (NodeId victim : victims) {
-            if (!lost.containsKey(victim)
-                    && (unread.containsKey(victim) || unread.size() + lost.size() < most)) {
+            Set<NodeId> atRisk = flippedOrLost();
+            atRisk.addAll(files.atRisk());
+            if (!lost.containsKey(victim) && (atRisk.contains(victim) || atRisk.size() < most)) {
                 flip(victim);
             }
         }
+    }
+
+    Set<NodeId> flippedOrLost() {
+        Set<NodeId> nodes = new TreeSet<>(unread.keySet());
+        nodes.addAll(lost.keySet());
+        return nodes;
+    }
+
+    /// Notes that a damaged node stays down.
+    void giveUp(NodeId node, String lastWords) {
+        lost.put(node, lastWords);
     }
 
     private void flip(NodeId node) {

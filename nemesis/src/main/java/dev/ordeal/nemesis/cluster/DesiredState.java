@@ -52,6 +52,8 @@ public record DesiredState(
                                     case FULL, FAIL -> desired.unwritable.addAll(nodes);
                                     case SLOW -> false;
                                 };
+                        case Injection.FilesDamaged damaged ->
+                                desired.killed.addAll(damaged.nodes());
                         case Injection.Impaired impaired -> false;
                         case Injection.AtCall call ->
                                 call.fault() == CallFault.FAIL

@@ -123,6 +123,35 @@ record DiskFaults(
         });
     }
 
+    /// Damages a file of each of these nodes that is down.
+    ///
+    /// @param isAllowed false if members were removed, so that too few intact ones might remain
+    CompletableFuture<Void> damageFiles(Injection.FilesDamaged injection, boolean isAllowed) {
+        return workers.change(() -> {
+            for (NodeId victim : injection.nodes()) {
+                if (!isAllowed) {
+                    damage.files.spare(victim, "the members were changed");
+                } else if (!lives.isDown(victim) || damage.lost().contains(victim)) {
+                    damage.files.spare(victim, "this fault has not ended it");
+                } else if (damage.files.damage(
+                        injection.damage(), victim, damage.flippedOrLost())) {
+                    watch.of(victim).excuse(NodeLives.DAMAGED);
+                }
+            }
+        });
+    }
+
+    /// Whether the nodes are down and one of them has a damaged file, or whether they run again.
+    ProbeResult probe(Injection.FilesDamaged injection, Prober prober, boolean expectEffect)
+            throws InterruptedException {
+        ProbeResult files = damage.files.outcome(injection.nodes());
+        ProbeResult lives = prober.atProcesses(injection.nodes(), Optional.empty());
+        String lost = damage.of(injection.nodes()).map(words -> "; " + words).orElse("");
+        return new ProbeResult(
+                lives.asExpected() && (files.asExpected() || !expectEffect),
+                files.evidence() + lost + "; " + lives.evidence());
+    }
+
     /// The nodes whose disks an injection makes fail in this way.
     static Set<NodeId> failing(Set<Injection> injections, DiskFailure failure) {
         return injections.stream()

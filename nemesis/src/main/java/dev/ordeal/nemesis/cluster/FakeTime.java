@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Changes the wall clock that a running process sees: libfaketime, which is preloaded, reads the offset from a file.
+/// Changes the wall clock that a running process sees: libfaketime, which is preloaded, reads the offset from a file. It is
+/// used only where the helper cannot shift clocks, and only for systems whose nodes report their time.
 ///
 /// For JVMs, version 0.9.10 works only with these settings; with others, timers hang, use the whole processor or follow the wall clock. A
 /// rate in place of an offset makes every timer hang, so [Clocks] writes new offsets continuously.

@@ -84,7 +84,7 @@ final class FaultsInForce {
     /// What waits for their end, the oldest first.
     private final Queue<CompletableFuture<Void>> turns = new ArrayDeque<>();
 
-    /// Whether bits may have been flipped at any time. Then no members are removed, because too few working ones could remain.
+    /// Whether files may have been damaged at any time. Then no members are removed, because too few working ones could remain.
     private boolean flips;
 
     FaultsInForce(
@@ -160,6 +160,11 @@ final class FaultsInForce {
                             yield change().thenCompose(dead -> diskFaults.flip(flipped, all));
                         }
                     };
+            case Injection.FilesDamaged damaged when isNew -> {
+                boolean isAllowed = !administrator.hasAskedToRemove();
+                flips |= isAllowed;
+                yield change().thenCompose(dead -> diskFaults.damageFiles(damaged, isAllowed));
+            }
             case Injection.Impaired impaired
                     when isNew && impaired.impairment() == Impairment.FLAPPING ->
                     flap(impaired, new AtomicBoolean());
@@ -253,7 +258,9 @@ final class FaultsInForce {
 
     /// Before anything depends on the clocks.
     CompletableFuture<Void> tryOutClocks(List<NodeId> nodes) {
-        if (!spec.clocks()) {
+        // A jump that no plan has asked for could disturb any program whose clock the helper
+        // shifts.
+        if (!spec.clocks() || host.shiftedClocks().isPresent()) {
             return CompletableFuture.completedFuture(null);
         }
         WallClocks wall = host.wallClocks(spec.system()).orElseThrow();
@@ -378,6 +385,8 @@ final class FaultsInForce {
                 Set<NodeId> failing = DiskFaults.failing(injections, failed.failure());
                 yield workers.ask(() -> diskFaults.probe(failed, prober, expectEffect, failing));
             }
+            case Injection.FilesDamaged damaged ->
+                    workers.ask(() -> diskFaults.probe(damaged, prober, expectEffect));
             case Injection.ClockSkew skewed ->
                     workers.ask(() -> Prober.atEach(skewed.nodes(), prober::clock));
             case Injection.Reconfigured reconfigured ->
@@ -415,6 +424,7 @@ final class FaultsInForce {
                 || injection instanceof Injection.Maintained
                 || injection instanceof Injection.Reconfigured
                 || injection instanceof Injection.AtConnections
+                || injection instanceof Injection.FilesDamaged
                 || injection instanceof Injection.Storm;
     }
 

@@ -1,15 +1,17 @@
 package dev.ordeal.nemesis.cluster;
 
 import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.CallsOutside;
+import dev.ordeal.nemesis.system.DataFiles;
 import dev.ordeal.nemesis.system.DurableFiles;
 import dev.ordeal.nemesis.system.ElectionTimeouts;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.RepeatedRequests;
 import dev.ordeal.nemesis.system.TestedSystem;
-import dev.ordeal.nemesis.system.WallClocks;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -39,13 +41,11 @@ record LiveControls(TestedSystem system, NodeHost host) {
             case FAIL_SYNC ->
                     host.whyNoDisks()
                             .map(why -> why + ", so use kill, or disk:full with --cluster sim");
-            case DAMAGE_DISK -> lacking(DurableFiles.class, "promise to notice damaged files");
-            case CLOCK ->
-                    host.wallClocks(system).isPresent()
-                            ? host.whyNot(control).map(why -> why + OR_SIMULATE)
-                            : lacking(
-                                    WallClocks.class,
-                                    "read the time through the C library, so use pause");
+            case DAMAGE_DISK ->
+                    lacking(DurableFiles.class, "promise to notice damaged files")
+                            .map(why -> why + ", so use file:flip");
+            case DAMAGE_FILES -> whyNoDataFiles();
+            case CLOCK, WALL_CLOCK -> host.whyNot(Control.CLOCK);
             case REPLACE_DISK ->
                     Optional.of(
                             "real nodes keep their disks when they are removed, so use membership:remove-one"
@@ -71,6 +71,19 @@ record LiveControls(TestedSystem system, NodeHost host) {
                             .filter(why -> Explorable.of(system).chores().isEmpty());
             case LEADER -> lacking(Leadership.class, "say which of them leads");
         };
+    }
+
+    private Optional<String> whyNoDataFiles() {
+        if (system instanceof Attached || system instanceof FromImages) {
+            return Optional.of(
+                    "Ordeal damages only the files of nodes that it starts in a directory of its own, and not those of attached nodes or of a compose project");
+        }
+        return system.services(system.usualNodes()).nodes().stream()
+                        .allMatch(node -> DataFiles.of(system, node).isEmpty())
+                ? Optional.of(
+                        system.name()
+                                + " names no files that may be damaged: list them under data_files in ordeal.yaml, or implement DataFiles in its adapter")
+                : Optional.empty();
     }
 
     private Optional<String> lacking(Class<?> facet, String what) {

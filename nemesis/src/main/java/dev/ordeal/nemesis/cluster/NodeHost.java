@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 
 /// Runs the nodes of a [LiveCluster], and injects faults into them and their links. Methods block until their effect is complete. Calls
 /// about the same node never overlap, nor do calls about links; [#life(NodeId)] may be called at any time.
@@ -49,7 +50,13 @@ public interface NodeHost extends Shells, AutoCloseable {
 
     void resume(NodeId node);
 
-    /// Replaces the content of an existing data file of a dead node.
+    /// The lengths of the regular files in the data directory of a dead node, by their relative paths.
+    SortedMap<String, Long> dataFiles(NodeId node) throws IOException;
+
+    /// The content of one of these files.
+    byte[] read(NodeId node, String file) throws IOException;
+
+    /// Replaces the content of a data file of a dead node.
     void overwrite(NodeId node, String file, byte[] bytes);
 
     /// Cuts exactly these links, and opens all others. The links of a node that does not exist yet are cut from its start.
@@ -94,11 +101,22 @@ public interface NodeHost extends Shells, AutoCloseable {
     }
 
     /// Sets the wall clock of a node this far ahead of the right time; negative: behind.
-    void setClock(NodeId node, long aheadNanos) throws IOException;
+    ///
+    /// @param rate the clock's speed from now on. A host may ignore it, since a clock with another speed is set every few milliseconds
+    void setClock(NodeId node, long aheadNanos, double rate) throws IOException;
+
+    /// How to read the clocks if the helper shifts them, which has then tried that out on this machine; otherwise empty.
+    default Optional<WallClocks> shiftedClocks() {
+        return Optional.empty();
+    }
 
     /// How to read the nodes' clocks; empty if only a system could tell that does not.
     default Optional<WallClocks> wallClocks(TestedSystem system) {
-        return system instanceof WallClocks clocks ? Optional.of(clocks) : Optional.empty();
+        return shiftedClocks()
+                .or(() ->
+                        system instanceof WallClocks clocks
+                                ? Optional.of(clocks)
+                                : Optional.empty());
     }
 
     /// The state of the node's process, from the operating system.
@@ -190,7 +208,8 @@ public interface NodeHost extends Shells, AutoCloseable {
     /// a response in time. A link that is cut in either direction gives none.
     boolean reaches(Link link, Duration timeout) throws IOException;
 
-    /// Sends its own packets over each of these links, whatever the nodes do, and returns how many arrived; empty if it cannot.
+    /// Sends its own packets over each of these links, whatever the nodes do, and returns how many arrived; empty if it cannot. It may
+    /// leave out the links of nodes that are down.
     default Optional<Map<Link, Integer>> arrivals(Set<Link> links, int packets) {
         return Optional.empty();
     }

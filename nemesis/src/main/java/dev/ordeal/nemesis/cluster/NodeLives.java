@@ -30,6 +30,11 @@ final class NodeLives {
     /// Why a node may write failures to its log.
     private static final String STOPPING = "it was being stopped";
 
+    static final String DAMAGED = "one of its files was damaged";
+
+    /// A node with a damaged file refuses it if it does not serve within this time, or three times the slowest start.
+    private static final Duration REPAIR_WAIT = Duration.ofSeconds(15);
+
     private final ClusterSpec spec;
     private final NodeHost host;
     private final NodeWatch watch;
@@ -56,6 +61,9 @@ final class NodeLives {
 
     /// The nodes that are in their grace period.
     private final Set<NodeId> stopping = ConcurrentHashMap.newKeySet();
+
+    /// The nodes with a damaged file that run, but do not serve.
+    private final Set<NodeId> refusing = ConcurrentHashMap.newKeySet();
 
     private volatile boolean pausesStarts;
 
@@ -117,7 +125,25 @@ final class NodeLives {
                 .toList();
     }
 
+    /// Ends a node that has refused a damaged file, and gives it the file back. If that is not possible, or did not help, it stays down.
+    private void restoreIfRefused(NodeId node) {
+        if (!damage.files.isAtRisk(node)
+                || driven.get(node) != Life.RUNNING
+                || starting.containsKey(node)
+                || isStopping(node)
+                || disks.isUnwritable(node)
+                || !(refusing.contains(node) || host.life(node) == Life.DEAD)) {
+            return;
+        }
+        String lastWords = watch.of(node).lastWords();
+        kill(node);
+        if (!damage.files.restore(node)) {
+            damage.giveUp(node, lastWords);
+        }
+    }
+
     private Optional<Start> reach(NodeId node) {
+        restoreIfRefused(node);
         Life current = driven.getOrDefault(node, Life.DEAD);
         Life wanted = desired.life(node);
         if (isStopping(node) && !desired.killed().contains(node)) {
@@ -153,6 +179,7 @@ final class NodeLives {
 
     private void launch(NodeId node, boolean byPolicy) {
         inElectionStorm.remove(node);
+        refusing.remove(node);
         watch.of(node).starting();
         host.start(node);
         containers.started(node, byPolicy);
@@ -263,6 +290,9 @@ final class NodeLives {
                 }
                 served.add(node);
                 damage.read(node);
+                if (damage.files.served(node)) {
+                    watch.of(node).noExcuse(DAMAGED);
+                }
                 return;
             }
             if (Thread.currentThread().isInterrupted()) {
@@ -277,6 +307,11 @@ final class NodeLives {
                 patience = null;
                 if (waited > Math.max(HINDERED_WAIT.toNanos(), 2 * slowestStartNanos.get())) {
                     overdue.add(node);
+                    return;
+                }
+            } else if (damage.files.isUnproven(node)) {
+                if (waited > Math.max(REPAIR_WAIT.toNanos(), 3 * slowestStartNanos.get())) {
+                    refusing.add(node);
                     return;
                 }
             } else if (patience == null) {

@@ -95,6 +95,9 @@ record Prober(TestedSystem system, NodeHost host, DesiredState desired) {
 
     private static ProbeResult atPackets(
             Map<Link, Integer> arrived, BiPredicate<Link, Integer> asExpected) {
+        if (arrived.isEmpty()) {
+            return new ProbeResult(false, "not probed, its links are cut or their nodes are down");
+        }
         Map<Link, Finding> findings = new TreeMap<>();
         arrived.forEach((link, count) -> {
             String seen = count + " packets arrived of " + PACKETS;

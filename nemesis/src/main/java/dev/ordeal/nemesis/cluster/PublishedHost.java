@@ -10,7 +10,9 @@ import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The common part of hosts: each node has a folder, and ports that this machine can reach.
@@ -125,13 +128,34 @@ public abstract class PublishedHost<T> implements NodeHost {
     }
 
     @Override
+    public SortedMap<String, Long> dataFiles(NodeId node) throws IOException {
+        Path data = directory(node).resolve("data").toRealPath();
+        SortedMap<String, Long> lengths = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(data)) {
+            for (Path file :
+                    files.filter(it -> Files.isRegularFile(it, LinkOption.NOFOLLOW_LINKS))
+                            .toList()) {
+                lengths.put(data.relativize(file).toString(), Files.size(file));
+            }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        return lengths;
+    }
+
+    @Override
+    public byte[] read(NodeId node, String file) throws IOException {
+        return Files.readAllBytes(directory(node).resolve("data").resolve(file));
+    }
+
+    @Override
     public void overwrite(NodeId node, String file, byte[] bytes) {
         Path changed = directory(node).resolve("data").resolve(file);
         ClusterException.attempt("change " + changed, () -> Files.write(changed, bytes));
     }
 
     @Override
-    public void setClock(NodeId node, long aheadNanos) throws IOException {
+    public void setClock(NodeId node, long aheadNanos, double rate) throws IOException {
         FakeTime.set(FakeTime.file(directory(node)), aheadNanos);
     }
 

@@ -1,9 +1,6 @@
 package dev.ordeal.nemesis.docker;
 
-import static java.util.stream.Collectors.joining;
-
 import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.CreateNetworkCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
@@ -17,7 +14,6 @@ import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.ExposedPort;
-import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Network.Ipam;
 import com.github.dockerjava.api.model.PortBinding;
@@ -31,42 +27,40 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Drive;
 import dev.ordeal.nemesis.cluster.ExitWords;
 import dev.ordeal.nemesis.cluster.FakeTime;
+import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.NodeDisks;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
-import dev.ordeal.nemesis.cluster.ProcessMark;
 import dev.ordeal.nemesis.cluster.PublishedHost;
 import dev.ordeal.nemesis.cluster.Watchdog;
+import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.helper.HelperProgram;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Shell;
-import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
+import dev.ordeal.nemesis.system.WallClocks;
+import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -78,13 +72,18 @@ import org.slf4j.LoggerFactory;
 ///
 /// Each node is on two networks. On `peers`, which is isolated, it keeps its address. Through `clients` its ports are published on
 /// 127.0.0.1, which an isolated network cannot do; containers cannot reach each other there. Peers have addresses, not names: a name that
-/// was resolved before its node was up would stay unknown for seconds. A packet filter cuts a link at both ends, because that of a killed
-/// container is gone, and that of a paused one cannot be changed.
+/// was resolved before its node was up would stay unknown for seconds.
+///
+/// An image needs only the node's program. The helper is copied into each container as its first process, and [ContainerFaults] injects
+/// the faults of links and clocks.
 final class DockerHost extends PublishedHost<String> {
     private static final Logger LOG = LoggerFactory.getLogger(DockerHost.class);
     private static final Path INSIDE = Path.of("/node");
 
-    /// Gives the program the file with the offset of its clock.
+    /// While this file is in a node's folder, its container waits with starting the program.
+    private static final String GATE = "held";
+
+    /// If the helper cannot shift clocks, this gives the program the file with the offset for libfaketime.
     private static final String CLOCK_VARIABLE = "ORDEAL_CLOCK";
 
     /// The networks are 198.18.x.0/24, which are reserved for benchmarks (RFC 2544).
@@ -101,18 +100,22 @@ final class DockerHost extends PublishedHost<String> {
     /// The nodes' addresses on the network of peers.
     private final Map<NodeId, String> addresses = new ConcurrentSkipListMap<>();
 
-    private final Map<NodeId, PacketFilter> filters = new ConcurrentSkipListMap<>();
-
     private @Nullable DockerClient engine;
     private @Nullable Watchdog watchdog;
     private @Nullable String clientContainer;
     private volatile @Nullable Site site;
-    private volatile Set<Link> cut = Set.of();
+    private volatile @Nullable ContainerFaults faults;
+    private volatile boolean usesFakeTime;
     private volatile boolean closed;
 
-    /// The resources that exist after the preparation: an image, and the ids of two networks.
+    /// The resources that exist after the preparation: an image, the helper, and the ids of two networks.
     private record Site(
-            DockerClient docker, String image, String peers, String subnet, String clients) {}
+            DockerClient docker,
+            NodeImage image,
+            HelperProgram helper,
+            String peers,
+            String subnet,
+            String clients) {}
 
     DockerHost(ClusterSpec spec, ContainerLauncher launcher) {
         super(spec);
@@ -135,13 +138,31 @@ final class DockerHost extends PublishedHost<String> {
             String runs = left == 1 ? "run" : "runs";
             spec.notes().accept("removed the containers of " + left + " earlier, killed " + runs);
         }
-        NodeImage image = NodeImage.of(container.imageFolder(), docker);
+        NodeImage image =
+                container
+                        .imageName()
+                        .map(name -> NodeImage.named(name, docker, spec.notes()))
+                        .orElseGet(() -> NodeImage.of(container.imageFolder(), docker));
         watchdog = Watchdog.start(LabelledResources.class, belongings.run());
+        ContainerEngine helpers = ContainerEngine.of(docker);
+        HelperProgram helper =
+                ClusterException.attempt(
+                        "use this Docker engine", () -> HelperProgram.of(helpers.architecture()));
+        faults = new ContainerFaults(helpers, belongings.labels(), node -> life(node) != Life.DEAD);
+        Optional<String> whyNoClocks = spec.clocks() ? faults().enableClocks() : Optional.empty();
+        if (whyNoClocks.isPresent() && !(spec.system() instanceof WallClocks)) {
+            throw new ClusterException(whyNoClocks.get());
+        }
+        usesFakeTime = whyNoClocks.isPresent();
         String option = "com.docker.network.bridge.enable_";
         Map<String, String> isolated =
                 Map.of(option + "icc", "false", option + "ip_masquerade", "false");
         String clients = network(docker, command -> command.withOptions(isolated));
-        site = peers(docker, image.name(), clients);
+        site = peers(docker, image, helper, clients);
+    }
+
+    private ContainerFaults faults() {
+        return Objects.requireNonNull(faults, "the cluster is not open");
     }
 
     @Override
@@ -155,7 +176,19 @@ final class DockerHost extends PublishedHost<String> {
         Path log = directory(node).resolve("node.log");
         ClusterException.attempt("make " + log + " anew", () -> Files.createFile(log));
         addresses.put(node, site().subnet + (FIRST_HOST + addresses.size()));
-        filterBothEnds(cut);
+    }
+
+    /// The user of the image does not exist on this machine, so the node's files are opened to all.
+    private void shareFiles(NodeId node) {
+        Path own = directory(node);
+        for (Path file : List.of(own, own.resolve("data"), own.resolve("node.log"))) {
+            File shared = file.toFile();
+            if (!shared.setWritable(true, false)
+                    || !shared.setReadable(true, false)
+                    || (shared.isDirectory() && !shared.setExecutable(true, false))) {
+                LOG.warn("{} may not be writable for the user of the image", file);
+            }
+        }
     }
 
     static String oneLine(Throwable e) {
@@ -163,14 +196,14 @@ final class DockerHost extends PublishedHost<String> {
     }
 
     /// Makes the network of peers, with a subnet that no other one has.
-    private Site peers(DockerClient docker, String image, String clients) {
+    private Site peers(DockerClient docker, NodeImage image, HelperProgram helper, String clients) {
         for (int attempt = 1; ; attempt++) {
             String subnet = SUBNETS + ThreadLocalRandom.current().nextInt(256) + ".";
             Ipam ipam = new Ipam().withConfig(new Ipam.Config().withSubnet(subnet + "0/24"));
             try {
                 String peers =
                         network(docker, command -> command.withInternal(true).withIpam(ipam));
-                return new Site(docker, image, peers, subnet, clients);
+                return new Site(docker, image, helper, peers, subnet, clients);
             } catch (DockerException e) {
                 if (!oneLine(e).contains("overlap") || attempt == SUBNET_ATTEMPTS) {
                     throw new ClusterException(
@@ -209,13 +242,16 @@ final class DockerHost extends PublishedHost<String> {
     public void start(NodeId node) {
         Site here = site();
         Launch launch = launch(node);
+        Path gate = directory(node).resolve(GATE);
+        if (faults().awaitsStart(node)) {
+            ClusterException.attempt("make " + gate, () -> Files.writeString(gate, ""));
+        }
         try {
             if (started.containsKey(node)) {
                 seenThrough(here.docker.startContainerCmd(started(node))::exec);
             } else {
                 seenThrough(() -> firstStart(here, node, launch));
             }
-            filters.put(node, new PacketFilter(here.docker, started(node)));
         } catch (NotModifiedException e) {
             LOG.warn("{} runs already", node);
         } catch (CancellationException e) {
@@ -226,7 +262,8 @@ final class DockerHost extends PublishedHost<String> {
                             .formatted(node, oneLine(root(e))),
                     e);
         }
-        filter(node);
+        faults().started(node, started(node), address -> address.startsWith(here.subnet));
+        ClusterException.attempt("delete " + gate, () -> Files.deleteIfExists(gate));
         if (spec.disks() && whyNoDisks().isEmpty()) {
             requireDisk(node);
         }
@@ -234,8 +271,17 @@ final class DockerHost extends PublishedHost<String> {
 
     /// An engine on another machine, or in a mount namespace of its own, would give the container an empty folder instead.
     private void requireDisk(NodeId node) {
-        String said = execute(node, "test -d " + INSIDE.resolve(NodeDisks.FOLDER));
-        if (!said.isEmpty() && life(node) == Life.RUNNING) {
+        String disk = INSIDE.resolve(NodeDisks.FOLDER).toString();
+        var job =
+                new Shell.Job(
+                        List.of(HelperProgram.IN_CONTAINER, "exists", disk), Map.of(), INSIDE);
+        boolean isMissing;
+        try {
+            isMissing = shell(node).run(job, Duration.ofSeconds(10)).code() == 1;
+        } catch (IOException e) {
+            return; // It has ended.
+        }
+        if (isMissing && life(node) == Life.RUNNING) {
             throw new ClusterException(
                     "%s has no disk of its own, because the Docker engine does not see what is mounted here: leave out power and disk, or use --cluster process"
                             .formatted(node));
@@ -252,25 +298,34 @@ final class DockerHost extends PublishedHost<String> {
 
     /// Starts a new container on both networks, and returns its id.
     private String firstStart(Site here, NodeId node, Launch launch) {
+        if (here.image.hasOwnUser(here.docker)) {
+            shareFiles(node);
+        }
         launcher.launch(
                 node,
-                here.image,
+                here.image.name(),
                 command -> configure(command, here, node, launch),
                 container -> {
                     // Before the start, because a node that cannot find its address ends.
                     connectToPeers(here, node, container);
+                    copyHelper(here, container);
                     started.put(node, container);
                 });
         return started(node);
     }
 
+    private static void copyHelper(Site here, String container) {
+        here.docker
+                .copyArchiveToContainerCmd(container)
+                .withTarInputStream(new ByteArrayInputStream(here.helper.archive()))
+                .withRemotePath("/")
+                .exec();
+    }
+
     /// Keeps the labels and variables that the launcher has set.
     private void configure(CreateContainerCmd command, Site here, NodeId node, Launch launch) {
-        List<String> arguments =
-                new ArrayList<>(List.of(script(launch, spec.system().gracefulStop(node)), "sh"));
-        arguments.addAll(launch.command());
         Map<String, String> environment = new TreeMap<>(launch.environment());
-        if (spec.clocks()) {
+        if (usesFakeTime) {
             environment.putIfAbsent(CLOCK_VARIABLE, FakeTime.file(INSIDE).toString());
         }
         List<PortBinding> ports =
@@ -297,8 +352,8 @@ final class DockerHost extends PublishedHost<String> {
                 .withExposedPorts(ports.stream().map(PortBinding::getExposedPort).toList())
                 .withEnv(variables)
                 .withWorkingDir(userDirectory().isPresent() ? INSIDE.toString() : "")
-                .withEntrypoint("sh", "-c")
-                .withCmd(arguments);
+                .withEntrypoint(HelperProgram.IN_CONTAINER, "init")
+                .withCmd(initArguments(launch, spec.system().gracefulStop(node)));
     }
 
     private void connectToPeers(Site here, NodeId node, String container) {
@@ -353,14 +408,15 @@ final class DockerHost extends PublishedHost<String> {
             Bind forAssertions = new Bind(nodes.toString(), new Volume(nodes.toString()));
             var create =
                     here.docker
-                            .createContainerCmd(here.image)
+                            .createContainerCmd(here.image.name())
                             .withName(containerName("clients"))
                             .withLabels(belongings.labels())
                             .withHostConfig(
                                     hostConfig(List.of(forAssertions)).withNetworkMode(here.peers))
-                            .withEntrypoint("sleep")
-                            .withCmd("infinity");
+                            .withEntrypoint(HelperProgram.IN_CONTAINER)
+                            .withCmd("sleep");
             clientContainer = seenThrough(create::exec).getId();
+            copyHelper(here, clientContainer);
             seenThrough(here.docker.startContainerCmd(clientContainer)::exec);
         }
         return new AssertingShell(new DockerShell(here.docker, clientContainer), nodes);
@@ -372,36 +428,20 @@ final class DockerHost extends PublishedHost<String> {
         return placement(node, seen, seen.get(node), INSIDE, null);
     }
 
-    /// Starts the companions, and the node's program. Ends with it, or with the daemon that it leaves.
+    /// Makes the helper start the companions, and then the node's program; see `init.c`.
     /// Logs are in the node's folder, because a container's own disappears.
-    private static String script(Launch launch, GracefulStop stop) {
-        StringBuilder script = new StringBuilder();
-        for (Launch.Companion companion : launch.companions()) {
-            script.append(
-                    companion.command().stream()
-                            .map(word -> "'" + word.replace("'", "'\\''") + "'")
-                            .collect(joining(" ")));
-            script.append(" >> " + INSIDE.resolve(companion.name() + ".log") + " 2>&1 & ");
+    private static List<String> initArguments(Launch launch, GracefulStop stop) {
+        List<Launch.Companion> programs = new ArrayList<>(launch.companions());
+        programs.add(new Launch.Companion("node", launch.command()));
+        List<String> arguments =
+                new ArrayList<>(
+                        List.of(INSIDE.resolve(GATE).toString(), Integer.toString(stop.signal())));
+        for (Launch.Companion program : programs) {
+            arguments.add(INSIDE.resolve(program.name() + ".log").toString());
+            arguments.add(Integer.toString(program.command().size()));
+            arguments.addAll(program.command());
         }
-        if (Set.of("INT", "QUIT").contains(stop.signalName())) {
-            // A shell starts background commands with these two signals ignored.
-            script.append(
-                    "env --default-signal true 2>/dev/null && set -- env --default-signal \"$@\"\n");
-        }
-        ProcessMark mark = ProcessMark.draw();
-        return script
-                + """
-                trap 'if kill -%s $! 2>/dev/null; then wait $!; exit $?; fi; kill -%<s -1' TERM
-                (%s) >> %s 2>&1 &
-                wait $! || exit
-                lives() { grep -qs '%s' /proc/[0-9]*/limits; }
-                while lives || lives; do sleep 0.1; done
-                """
-                        .formatted(
-                                stop.signalName(),
-                                mark.script(),
-                                INSIDE.resolve("node.log"),
-                                mark.pattern());
+        return arguments;
     }
 
     private PortBinding published(NodeId node, Port port) {
@@ -423,29 +463,6 @@ final class DockerHost extends PublishedHost<String> {
         return true;
     }
 
-    /// Connects from container to container: the first packet uses the link, and the response the opposite one.
-    @Override
-    public boolean reaches(Link link, Duration timeout) {
-        // A worker has no port, but its kernel refuses a connection.
-        List<Port> ports = services.of(link.to()).ports();
-        int port =
-                ports.stream()
-                        .filter(it -> it.name().equals(TestedSystem.PEER))
-                        .findFirst()
-                        .or(() -> ports.stream().findFirst())
-                        .map(Port::number)
-                        .orElse(1);
-        String connect =
-                String.format(
-                        Locale.ROOT,
-                        "timeout %.3f bash -c '</dev/tcp/%s/%s'",
-                        timeout.toMillis() / 1e3,
-                        addresses.get(link.to()),
-                        port);
-        String failure = execute(link.from(), connect);
-        return failure.isEmpty() || (ports.isEmpty() && failure.contains("refused"));
-    }
-
     @Override
     public void kill(NodeId node) {
         try {
@@ -456,7 +473,7 @@ final class DockerHost extends PublishedHost<String> {
         await(node, Life.DEAD);
     }
 
-    /// The container's script turns `SIGTERM` into the node's own signal.
+    /// The container's first process turns `SIGTERM` into the node's own signal.
     @Override
     public void sendStopSignal(NodeId node) {
         try {
@@ -501,8 +518,6 @@ final class DockerHost extends PublishedHost<String> {
             return; // It is not paused; the probe will show that.
         }
         await(node, Life.RUNNING);
-        // It does not have the changes that were made in the meantime.
-        filter(node);
     }
 
     /// Waits for this state, or for the end of the container, which may come at any time.
@@ -514,23 +529,25 @@ final class DockerHost extends PublishedHost<String> {
         }
     }
 
-    /// Through the engine, because another user may own the container's files.
+    private ContainerFiles data(NodeId node) {
+        return new ContainerFiles(site().docker, started(node), INSIDE.resolve("data").toString());
+    }
+
+    @Override
+    public SortedMap<String, Long> dataFiles(NodeId node) throws IOException {
+        return data(node).lengths();
+    }
+
+    @Override
+    public byte[] read(NodeId node, String file) throws IOException {
+        return data(node).read(file);
+    }
+
     @Override
     public void overwrite(NodeId node, String file, byte[] bytes) {
         try {
-            Path folder = Files.createTempDirectory("ordeal");
-            Path copy = Files.write(folder.resolve(file), bytes);
-            try {
-                site().docker
-                        .copyArchiveToContainerCmd(started(node))
-                        .withHostResource(copy.toString())
-                        .withRemotePath(INSIDE.resolve("data").toString())
-                        .exec();
-            } finally {
-                Files.delete(copy);
-                Files.delete(folder);
-            }
-        } catch (IOException | DockerException e) {
+            data(node).write(file, bytes);
+        } catch (IOException e) {
             throw new ClusterException(
                     "the data of " + node + " cannot be changed: " + oneLine(e), e);
         }
@@ -538,83 +555,43 @@ final class DockerHost extends PublishedHost<String> {
 
     @Override
     public void cut(Set<Link> links) {
-        Set<Link> before = cut;
-        cut = Set.copyOf(links);
-        Set<Link> changed = new HashSet<>(before);
-        changed.addAll(cut);
-        changed.removeIf(link -> before.contains(link) == cut.contains(link));
-        filterBothEnds(changed);
+        faults().cut(links);
     }
 
-    private void filterBothEnds(Set<Link> links) {
-        started.keySet().parallelStream()
-                .filter(node -> links.stream().anyMatch(link -> link.touches(node)))
-                .forEach(this::filter);
+    @Override
+    public Set<Control> impairments() {
+        return ContainerFaults.IMPAIRMENTS;
     }
 
-    /// Makes the node drop the packets of exactly the links that are cut. If the node does not run, this happens when it starts.
-    private void filter(NodeId node) {
-        if (life(node) != Life.RUNNING) {
-            return;
-        }
-        SortedSet<String> sources = new TreeSet<>();
-        SortedSet<String> destinations = new TreeSet<>();
-        for (Link link : cut) {
-            // A node that does not run yet gets its routes when it starts.
-            if (addresses.keySet().containsAll(List.of(link.from(), link.to()))) {
-                if (link.to().equals(node)) {
-                    sources.add(addresses.get(link.from()));
-                }
-                if (link.from().equals(node)) {
-                    destinations.add(addresses.get(link.to()));
-                }
-            }
-        }
+    @Override
+    public void impair(LinkTrouble trouble) {
+        faults().impair(trouble);
+    }
 
-        PacketFilter filter = Objects.requireNonNull(filters.get(node));
-        // A container that ends takes its shell with it before the engine knows. A second attempt
-        // asks the engine.
-        String said =
-                filter.drop(sources, destinations).isEmpty()
-                        ? ""
-                        : filter.drop(sources, destinations);
-        if (!said.isEmpty() && life(node) == Life.RUNNING) {
-            throw new ClusterException(
-                    "the links of " + node + " cannot be cut or opened: " + said);
+    @Override
+    public boolean reaches(Link link, Duration timeout) throws IOException {
+        return faults().reaches(link, timeout);
+    }
+
+    @Override
+    public Optional<Map<Link, Integer>> arrivals(Set<Link> links, int packets) {
+        return Optional.of(faults().arrivals(links, packets));
+    }
+
+    @Override
+    public void setClock(NodeId node, long aheadNanos, double rate) throws IOException {
+        if (usesFakeTime) {
+            super.setClock(node, aheadNanos, rate);
+        } else {
+            faults().clocks().set(node, aheadNanos, rate);
         }
     }
 
-    /// The output of the script if it failed, otherwise empty.
-    private String execute(NodeId node, String script) {
-        DockerClient docker = site().docker;
-        StringBuilder output = new StringBuilder();
-        try {
-            String exec =
-                    docker.execCreateCmd(started(node))
-                            .withUser("root")
-                            .withCmd("sh", "-c", script)
-                            .withAttachStdout(true)
-                            .withAttachStderr(true)
-                            .exec()
-                            .getId();
-            var reader =
-                    new ResultCallback.Adapter<Frame>() {
-                        @Override
-                        public void onNext(Frame frame) {
-                            output.append(new String(frame.getPayload(), StandardCharsets.UTF_8));
-                        }
-                    };
-            docker.execStartCmd(exec).exec(reader).awaitCompletion(10, TimeUnit.SECONDS);
-            Long code = docker.inspectExecCmd(exec).exec().getExitCodeLong();
-            return code != null && code == 0
-                    ? ""
-                    : "code " + code + " " + output.toString().strip();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return "";
-        } catch (DockerException e) {
-            return oneLine(e);
-        }
+    @Override
+    public Optional<WallClocks> shiftedClocks() {
+        return usesFakeTime
+                ? Optional.empty()
+                : Optional.of(faults().clocks().reader(spec.system()));
     }
 
     @Override
@@ -673,6 +650,9 @@ final class DockerHost extends PublishedHost<String> {
                 started.keySet().parallelStream()
                         .filter(node -> life(node) == Life.RUNNING)
                         .forEach(node -> stop(docker, node));
+                if (faults != null) {
+                    faults.close();
+                }
                 LabelledResources.remove(docker, belongings.run());
                 started.clear();
             }

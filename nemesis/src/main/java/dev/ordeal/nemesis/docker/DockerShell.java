@@ -6,6 +6,7 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.StreamType;
 import dev.ordeal.nemesis.cluster.OutputTail;
+import dev.ordeal.nemesis.helper.HelperProgram;
 import dev.ordeal.nemesis.system.Shell;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -15,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Runs commands in a container, which needs `timeout`.
+/// Runs commands in a container that has the [helper][HelperProgram#IN_CONTAINER].
 record DockerShell(DockerClient docker, String container) implements Shell {
     /// How long the engine may take beyond the limit.
     private static final long GRACE_MILLIS = 3_000;
@@ -25,10 +26,9 @@ record DockerShell(DockerClient docker, String container) implements Shell {
         List<String> command =
                 new ArrayList<>(
                         List.of(
+                                HelperProgram.IN_CONTAINER,
                                 "timeout",
-                                "-s",
-                                "KILL",
-                                Double.toString(Math.max(1, limit.toMillis()) / 1e3)));
+                                Long.toString(Math.max(1, limit.toMillis()))));
         command.addAll(job.command());
         long began = System.nanoTime();
         try (Printed printed = new Printed()) {

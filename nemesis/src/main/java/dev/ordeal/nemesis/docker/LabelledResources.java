@@ -12,7 +12,6 @@ import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import dev.ordeal.nemesis.cluster.Watchdog;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,8 +21,7 @@ import java.util.stream.Stream;
 
 /// The resources of a run in the Docker engine. Labels identify them, so that any later process can find and remove them.
 record LabelledResources(String run, Path directory) {
-    private static final String RUN = "dev.ordeal.run";
-    static final String DIRECTORY = "dev.ordeal.directory";
+    private static final String RUN = OwnerLabels.RUN;
 
     /// An engine that kills a container may keep it, and its networks, for a moment.
     private static final int ATTEMPTS = 50;
@@ -53,10 +51,7 @@ record LabelledResources(String run, Path directory) {
     }
 
     Map<String, String> labels() {
-        Map<String, String> labels = new HashMap<>(OwnerLabels.ofThisProcess());
-        labels.put(RUN, run);
-        labels.put(DIRECTORY, directory.toString());
-        return labels;
+        return OwnerLabels.ofRun(run, directory);
     }
 
     /// Removes the resources of runs whose tool has ended, and returns the number of these runs.
@@ -74,13 +69,13 @@ record LabelledResources(String run, Path directory) {
     static void remove(DockerClient docker, String run) {
         String label = RUN + "=" + run;
         containers(docker, label).parallelStream()
-                .forEach(container -> insist(() -> remove(docker, container)));
+                .forEach(container -> removeContainer(docker, container.getId()));
         networks(docker, label)
                 .forEach(network -> insist(() -> docker.removeNetworkCmd(network.getId()).exec()));
     }
 
-    private static void remove(DockerClient docker, Container container) {
-        docker.removeContainerCmd(container.getId()).withForce(true).withRemoveVolumes(true).exec();
+    static void removeContainer(DockerClient docker, String id) {
+        insist(() -> docker.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec());
     }
 
     private static void insist(Runnable removal) {

@@ -8,7 +8,9 @@ import com.github.dockerjava.api.command.BuildImageResultCallback;
 import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerClientException;
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.ContainerConfig;
 import com.github.dockerjava.api.model.Image;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import java.io.IOException;
@@ -24,12 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The image for nodes. Its name has a digest of the folder that it is built from, so it is built again only when that changes.
+/// The image for nodes. If it is built from a folder, its name has a digest of that, so it is built again only when that changes.
 record NodeImage(String name) {
     private static final Logger LOG = LoggerFactory.getLogger(NodeImage.class);
     private static final String REPOSITORY = "ordeal-node";
@@ -41,6 +45,36 @@ record NodeImage(String name) {
     private static final String LOCAL_BASE = "ordeal-base:bookworm";
 
     private static final String BASE_VARIABLE = "ORDEAL_BASE_IMAGE";
+
+    /// An image that the user has named. It is pulled if the engine lacks it.
+    static NodeImage named(String name, DockerClient docker, Consumer<String> notes) {
+        try {
+            if (inspect(docker, name).isEmpty()) {
+                notes.accept("pulling the image " + name);
+                // Without a tag, the engine would pull all of them.
+                String tagged = name.matches(".*[:@][^/]*") ? name : name + ":latest";
+                docker.pullImageCmd(tagged).start().awaitCompletion();
+            }
+            return new NodeImage(name);
+        } catch (DockerException | DockerClientException e) {
+            throw new ClusterException(
+                    "the image %s is not on the Docker engine, and cannot be pulled (%s): build it, or pull it yourself"
+                            .formatted(name, DockerHost.oneLine(e)),
+                    e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("the cluster is being closed");
+        }
+    }
+
+    /// Whether its programs run as another user than root.
+    boolean hasOwnUser(DockerClient docker) {
+        return inspect(docker, name)
+                .map(InspectImageResponse::getConfig)
+                .map(ContainerConfig::getUser)
+                .filter(user -> !user.matches("|(root|0)(:.*)?"))
+                .isPresent();
+    }
 
     static NodeImage of(Path folder, DockerClient docker) {
         if (!Files.exists(folder.resolve("Dockerfile"))) {

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.cluster.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 
 /// The labels by which a later process can tell that a resource in the Docker engine is ours, and whether the tool that created it has ended.
@@ -16,7 +17,18 @@ public final class OwnerLabels {
     /// On the images of `--cluster docker`: the directory that they were built from.
     public static final String IMAGE_FOLDER = "dev.ordeal.image.folder";
 
+    static final String RUN = "dev.ordeal.run";
+    static final String DIRECTORY = "dev.ordeal.directory";
+
     private OwnerLabels() {}
+
+    /// Those of the containers and networks that [LabelledResources] removes.
+    static Map<String, String> ofRun(String run, Path directory) {
+        Map<String, String> labels = new HashMap<>(ofThisProcess());
+        labels.put(RUN, run);
+        labels.put(DIRECTORY, directory.toString());
+        return labels;
+    }
 
     public static Map<String, String> ofThisProcess() {
         return Map.of(

@@ -1,7 +1,9 @@
 package dev.ordeal.nemesis.fault;
 
 import dev.ordeal.nemesis.fault.Fault.Lasting;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 
 /// Makes a node's clock wrong: for simulated nodes the monotonic one, and with it the ticks; for real nodes the wall clock.
 public record Clock(ClockError error, Target target) implements OwnFault {
@@ -11,8 +13,13 @@ public record Clock(ClockError error, Target target) implements OwnFault {
 
     @Override
     public Traits traits() {
-        return new Traits("clock", error, new Lasting(300, 2_000), target.needs(Control.CLOCK))
-                .inBackground(true);
+        Set<Control> needs = EnumSet.copyOf(target.needs(Control.CLOCK));
+        if (error.needsWallClock()) {
+            needs.add(Control.WALL_CLOCK);
+        }
+        return new Traits("clock", error, new Lasting(300, 2_000), needs)
+                .inBackground(true)
+                .drawn(!error.needsWallClock());
     }
 
     @Override

@@ -40,5 +40,9 @@ public enum Control {
     /// Decides what becomes of the segments of each TCP connection.
     TCP,
     /// Asks a process to shut down, with a signal that it can handle.
-    STOP
+    STOP,
+    /// Makes a wall clock jump back, or by minutes.
+    WALL_CLOCK,
+    /// Damages the data files of a node that is down, and restores them.
+    DAMAGE_FILES
 }

@@ -51,7 +51,8 @@ public final class Faults {
                         Stream.of(new Replacement()),
                         Stream.of(Stop.Scope.values()).map(Stop::new),
                         Stream.of(Tcp.Effect.values()).map(Tcp::new),
-                        Stream.of(new SilentPower()))
+                        Stream.of(new SilentPower()),
+                        Stream.of(FileDamage.Kind.values()).map(FileDamage::new))
                 .flatMap(faults -> faults);
     }
 
@@ -147,8 +148,11 @@ public final class Faults {
         return faults.getFirst();
     }
 
-    /// `power:silent` must be named, so that `power` means the same on every cluster.
-    ///
+    /// Whether its kind does not include it. So `power` means the same on every cluster, and `clock` has only errors of seconds.
+    private static boolean mustBeNamed(Fault fault) {
+        return fault instanceof SilentPower || fault.needs().contains(Control.WALL_CLOCK);
+    }
+
     /// @param words a kind, and perhaps a variant
     private static List<Fault> variants(List<String> words) {
         if (words.getFirst().equals(OutsideFault.KIND)) {
@@ -156,7 +160,7 @@ public final class Faults {
         }
         return ALL.stream()
                 .filter(it ->
-                        (words.equals(List.of(it.kind())) && !(it instanceof SilentPower))
+                        (words.equals(List.of(it.kind())) && !mustBeNamed(it))
                                 || words.equals(List.of(it.kind(), it.variant())))
                 .toList();
     }
@@ -175,7 +179,8 @@ public final class Faults {
                                             .map(Service::name)
                                             .collect(joining(", ")),
                                     kind,
-                                    variants(List.of(kind)).stream()
+                                    ALL.stream()
+                                            .filter(fault -> fault.kind().equals(kind))
                                             .map(Fault::variant)
                                             .collect(joining(", "))));
         }

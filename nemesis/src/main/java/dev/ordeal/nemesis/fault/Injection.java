@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.fault;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.outside.OutsideFailure;
@@ -154,10 +155,20 @@ public sealed interface Injection {
         }
     }
 
+    /// These nodes are killed, and one data file of each is damaged.
+    @Internal
+    record FilesDamaged(FileDamage.Kind damage, SortedSet<NodeId> nodes) implements Injection {
+        public FilesDamaged {
+            nodes = copyOf(nodes);
+        }
+    }
+
     /// The clocks of these nodes are wrong in this way, with a strength in percent of the largest error.
     record ClockSkew(ClockError error, int strength, SortedSet<NodeId> nodes) implements Injection {
         private static final double FASTEST = 10;
         private static final long MAX_LEAP_NANOS = 2_000_000_000;
+        private static final long MIN_FAR_NANOS = 60_000_000_000L;
+        private static final long MAX_FAR_NANOS = 300_000_000_000L;
 
         /// The time between two jumps; the first comes at once.
         public static final long BETWEEN_LEAPS_NANOS = 300_000_000;
@@ -173,18 +184,28 @@ public sealed interface Injection {
             return switch (error) {
                 case FAST -> times;
                 case SLOW -> 1 / times;
-                case JUMP -> 1;
+                case JUMP, BACK, FAR_AHEAD, FAR_BACK -> 1;
                 case FREEZE -> 0;
             };
         }
 
+        /// The size of a jump; negative if it goes back.
         public long leapNanos() {
-            return error == ClockError.JUMP ? strength * MAX_LEAP_NANOS / 100 : 0;
+            long near = strength * MAX_LEAP_NANOS / 100;
+            long far = MIN_FAR_NANOS + strength * (MAX_FAR_NANOS - MIN_FAR_NANOS) / 100;
+            return switch (error) {
+                case FAST, SLOW, FREEZE -> 0;
+                case JUMP -> near;
+                case BACK -> -near;
+                case FAR_AHEAD -> far;
+                case FAR_BACK -> -far;
+            };
         }
 
         /// How far ahead a clock is that was right when this was injected.
         public long aheadNanos(long lastedNanos) {
-            long leaps = 1 + lastedNanos / BETWEEN_LEAPS_NANOS;
+            boolean repeats = error == ClockError.JUMP || error == ClockError.BACK;
+            long leaps = repeats ? 1 + lastedNanos / BETWEEN_LEAPS_NANOS : 1;
             return leaps * leapNanos() + (long) ((rate() - 1) * lastedNanos);
         }
     }

@@ -222,7 +222,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
 
     /// Before a node starts for the first time, its clock is right.
     @Override
-    public synchronized void setClock(NodeId node, long aheadNanos) {
+    public synchronized void setClock(NodeId node, long aheadNanos, double rate) {
         if (started.containsKey(node)) {
             machine(node).clock.ahead(Duration.ofNanos(aheadNanos));
         }

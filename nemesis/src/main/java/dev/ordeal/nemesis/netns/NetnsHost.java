@@ -16,6 +16,7 @@ import dev.ordeal.nemesis.cluster.ProcessMark;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.process.LocalHost;
 import dev.ordeal.nemesis.process.LocalProgram;
+import dev.ordeal.nemesis.process.ProcessClocks;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Shell;
@@ -165,6 +166,7 @@ final class NetnsHost extends LocalHost {
     /// The abilities of this machine's kernel, asked once.
     private static final class Kernel {
         static final Set<Control> IMPAIRMENTS = impairments();
+        static final List<String> UNSHARE = PrivateNetwork.unshare();
 
         private static Set<Control> impairments() {
             Set<Control> impairments = EnumSet.of(Control.LOSE);
@@ -176,6 +178,11 @@ final class NetnsHost extends LocalHost {
             }
             return impairments;
         }
+    }
+
+    @Override
+    protected Optional<String> whyNoShifts() {
+        return ProcessClocks.whyNot(Kernel.UNSHARE);
     }
 
     @Override

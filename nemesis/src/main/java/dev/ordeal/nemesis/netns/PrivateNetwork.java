@@ -211,6 +211,11 @@ final class PrivateNetwork implements AutoCloseable {
         return answer(unshared(!mayBeRootHere(), "sh", "-c", PATH + change)).succeeded();
     }
 
+    /// The beginning of a command that runs with the rights that nodes have. Its owner may trace all processes of a user namespace.
+    static List<String> unshare() {
+        return unshared(!mayBeRootHere());
+    }
+
     private static boolean mayBeRootHere() {
         return answer(unshared(false, "true")).succeeded();
     }

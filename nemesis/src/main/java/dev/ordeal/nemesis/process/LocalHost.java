@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.cluster.PublishedHost;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.ArchivedClasses;
 import dev.ordeal.nemesis.system.Launch;
+import dev.ordeal.nemesis.system.WallClocks;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class LocalHost extends PublishedHost<List<LocalProgram>> {
     private static final Duration FAREWELL = Duration.ofSeconds(2);
 
+    private final ProcessClocks clocks = new ProcessClocks();
     private boolean closed;
     private @Nullable List<String> archiveOptions;
 
@@ -50,6 +52,9 @@ public abstract class LocalHost extends PublishedHost<List<LocalProgram>> {
         for (Launch.Companion program : programs) {
             all.add(start(node, program, launch, environment));
             started.put(node, all);
+        }
+        if (shiftsClocks()) {
+            clocks.started(node, all.stream().map(program -> program.mark).toList());
         }
     }
 
@@ -92,17 +97,44 @@ public abstract class LocalHost extends PublishedHost<List<LocalProgram>> {
 
     private List<String> clocked(NodeId node, List<String> command) {
         return FakeTime.library()
-                .filter(library -> spec.clocks())
+                .filter(library -> spec.clocks() && !shiftsClocks())
                 .map(library -> FakeTime.command(library, FakeTime.file(directory(node)), command))
                 .orElse(command);
     }
 
+    /// Why the helper cannot shift the clocks of the nodes; empty if it can.
+    protected Optional<String> whyNoShifts() {
+        return ProcessClocks.whyNot();
+    }
+
+    private boolean shiftsClocks() {
+        return spec.clocks() && whyNoShifts().isEmpty();
+    }
+
     @Override
     public Optional<String> whyNot(Control control) {
-        return control == Control.CLOCK && FakeTime.library().isEmpty()
-                ? Optional.of(
-                        "clock faults on processes need libfaketime, which is not installed (apt-get install libfaketime), so use --cluster docker")
-                : Optional.empty();
+        if (control != Control.CLOCK) {
+            return Optional.empty();
+        }
+        boolean takesFakeTime = spec.system() instanceof WallClocks;
+        String install = takesFakeTime ? "install libfaketime, or " : "";
+        return whyNoShifts()
+                .filter(why -> !takesFakeTime || FakeTime.library().isEmpty())
+                .map(why -> why + ", so " + install + "use --cluster docker or --cluster virtual");
+    }
+
+    @Override
+    public void setClock(NodeId node, long aheadNanos, double rate) throws IOException {
+        if (shiftsClocks()) {
+            clocks.shifted.set(node, aheadNanos, rate);
+        } else {
+            super.setClock(node, aheadNanos, rate);
+        }
+    }
+
+    @Override
+    public Optional<WallClocks> shiftedClocks() {
+        return Optional.of(clocks.shifted.reader(spec.system())).filter(reader -> shiftsClocks());
     }
 
     @Override
@@ -180,6 +212,7 @@ public abstract class LocalHost extends PublishedHost<List<LocalProgram>> {
         synchronized (this) {
             closed = true;
         }
+        clocks.close();
         List<LocalProgram> all = started.values().stream().flatMap(List::stream).toList();
         List<ProcessHandle> handles = handles(all);
         for (NodeId node : started.keySet()) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalProgram {
     final Process child;
     private final ProcessHandle first;
-    private final ProcessMark mark;
+    final ProcessMark mark;
 
     /// The process of the daemon that was last seen alive; null: none ever was.
     private @Nullable ProcessHandle daemon;

@@ -30,7 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// Runs nodes as child processes. Their links lead through a [LinkProxy].
-final class ProcessHost extends LocalHost {
+class ProcessHost extends LocalHost {
     /// The address at which the first node of a link reaches the second, from its file of routes.
     private final Map<Link, Address> doors = new TreeMap<>();
 

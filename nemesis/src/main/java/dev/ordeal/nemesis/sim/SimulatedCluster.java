@@ -363,6 +363,10 @@ public final class SimulatedCluster implements Cluster {
                             system.changesMembers()
                                     ? null
                                     : "the members of " + system.name() + " never change";
+                    case WALL_CLOCK ->
+                            "simulated nodes have only a monotonic clock, so use clock:jump, or --cluster virtual";
+                    case DAMAGE_FILES ->
+                            "simulated nodes have no real files, so use disk:flip, or --cluster virtual";
                     case OUTSIDE -> "simulated nodes call no outside services";
                     case BREAKPOINT, CHORE ->
                             "simulated nodes are not real programs: use --cluster virtual";
@@ -564,6 +568,7 @@ public final class SimulatedCluster implements Cluster {
             case Injection.Reconfigured reconfigured ->
                     CompletableFuture.runAsync(() -> {}, in(ASK_NANOS))
                             .thenCompose(asked -> administrator.probe(reconfigured, expectEffect));
+            case Injection.FilesDamaged damaged -> asked(() -> new ProbeResult(false, "no files"));
             case Injection.AtOutside outside -> asked(() -> new ProbeResult(false, "no stubs"));
             case Injection.AtCall call -> asked(() -> new ProbeResult(false, "no system calls"));
             case Injection.Maintained chore -> asked(() -> new ProbeResult(false, "no chores"));

@@ -5,10 +5,15 @@ import java.util.Optional;
 
 /// A system that can run in containers.
 public interface ContainerImage {
-    /// The folder with the `Dockerfile` of a node's image, which needs `sh` and `iptables`. Called once a run; it may make the folder.
+    /// The folder with the `Dockerfile` of a node's image. Called once a run; it may make the folder.
     Path imageFolder();
 
-    /// Whether [#imageFolder] has one; otherwise it throws an exception that says what to add.
+    /// The name of an existing image, which is then used instead of [#imageFolder].
+    default Optional<String> imageName() {
+        return Optional.empty();
+    }
+
+    /// Whether it has an image; otherwise [#imageFolder] throws an exception that says what to add.
     default boolean hasImage() {
         return true;
     }

@@ -77,6 +77,6 @@ final class ClocksTest {
     }
 
     private Clocks clocks(AtomicLong ahead) {
-        return new Clocks(thread, () -> 0, (node, nanos) -> ahead.set(nanos));
+        return new Clocks(thread, () -> 0, (node, nanos, rate) -> ahead.set(nanos));
     }
 }

@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -248,7 +249,17 @@ final class ProberTest {
         public void prepare(NodeId node) {}
 
         @Override
-        public void setClock(NodeId node, long aheadNanos) {}
+        public void setClock(NodeId node, long aheadNanos, double rate) {}
+
+        @Override
+        public SortedMap<String, Long> dataFiles(NodeId node) {
+            return new TreeMap<>();
+        }
+
+        @Override
+        public byte[] read(NodeId node, String file) {
+            throw new UnsupportedOperationException();
+        }
 
         @Override
         public void overwrite(NodeId node, String file, byte[] bytes) {}

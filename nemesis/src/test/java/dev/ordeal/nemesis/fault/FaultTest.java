@@ -49,7 +49,7 @@ final class FaultTest {
 
     @Test
     void everyFaultIsReadAsItIsWritten() {
-        assertThat(Faults.all()).hasSize(54).doesNotHaveDuplicates();
+        assertThat(Faults.all()).hasSize(62).doesNotHaveDuplicates();
         for (Fault fault : Faults.all()) {
             assertThat(Faults.parse(fault.text())).isEqualTo(List.of(fault));
         }
@@ -69,6 +69,16 @@ final class FaultTest {
     @Test
     void aSilentPowerFailureMustBeNamed() {
         assertThat(Faults.parse("power")).hasSize(4).doesNotContain(Faults.named("power:silent"));
+    }
+
+    @Test
+    void jumpsBackAndByMinutesMustBeNamedAndSoMustDamagedFiles() {
+        assertThat(Faults.parse("clock,disk"))
+                .extracting(Fault::variant)
+                .hasSize(12)
+                .noneMatch(variant -> variant.matches(".*(back|far|truncate).*"));
+        assertThat(Faults.parse("clock:leader-far-back"))
+                .containsExactly(new Clock(ClockError.FAR_BACK, Target.LEADER));
     }
 
     @Test
@@ -97,9 +107,9 @@ final class FaultTest {
                                 + " power (one, leader, minority, all, silent),"
                                 + " network (slow, lossy, duplicate, reorder, slow-link, flapping, throttled, reset),"
                                 + " disk (slow, full, flip, fail),"
-                                + " clock (fast, slow, jump, freeze, leader-fast, leader-slow, leader-jump, leader-freeze),"
+                                + " clock (fast, slow, jump, freeze, back, far-ahead, far-back, leader-fast, leader-slow, leader-jump, leader-freeze, leader-back, leader-far-ahead, leader-far-back),"
                                 + " membership (remove-one, remove-leader, transfer, several),"
-                                + " election-storm (all), gc-pause (one, leader), rolling-laggard (leader, caught-up), replacement (one), stop (one, leader, all, rolling), tcp (split, small-buffers, break, forget), or none");
+                                + " election-storm (all), gc-pause (one, leader), rolling-laggard (leader, caught-up), replacement (one), stop (one, leader, all, rolling), tcp (split, small-buffers, break, forget), file (flip, truncate), or none");
     }
 
     @ParameterizedTest

@@ -91,7 +91,7 @@ final class InjectionTest {
     @Test
     void withoutAKnownLeaderNobodyIsHitInItsPlace() {
         List<Fault> atTheLeader = Faults.all().stream().filter(Fault::aimsAtTheLeader).toList();
-        assertThat(atTheLeader).hasSize(13);
+        assertThat(atTheLeader).hasSize(16);
         for (Fault fault : atTheLeader) {
             assertThat(resolve(fault, nodes(5), Optional.empty(), 1)).isEmpty();
         }
@@ -307,7 +307,10 @@ final class InjectionTest {
         "JUMP, 50, 0, 1000",
         "JUMP, 50, 299, 1000",
         "JUMP, 50, 300, 2000",
-        "JUMP, 1, 900, 80"
+        "JUMP, 1, 900, 80",
+        "BACK, 50, 300, -2000",
+        "FAR_AHEAD, 100, 900, 300000",
+        "FAR_BACK, 50, 900, -180000"
     })
     void aClockGoesAsFarAstrayAsItsRateAndItsLeapsTakeIt(
             ClockError error, int strength, long lastedMillis, long aheadMillis) {

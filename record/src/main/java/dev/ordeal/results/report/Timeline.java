@@ -81,7 +81,7 @@ record Timeline(
         }
 
         boolean takesDown() {
-            return List.of("kill", "power", "stop").contains(kind);
+            return List.of("kill", "power", "stop", "file").contains(kind);
         }
 
         /// Whether one end of a connection does not learn that the other is gone.

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.search;
 import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.Chore;
+import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Impairment;
@@ -153,7 +154,11 @@ public final class Tolerance {
         for (String name :
                 List.of(fault.kind() + ":" + service, names(fault).getFirst(), fault.kind())) {
             Boolean word = said.get(name);
-            if (word != null) {
+            // Tolerating clock faults does not include the variants that must be named.
+            boolean isMeant =
+                    !fault.needs().contains(Control.WALL_CLOCK)
+                            || name.equals(names(fault).getFirst());
+            if (word != null && (isMeant || !word)) {
                 return word;
             }
         }

@@ -32,6 +32,7 @@ public enum FaultClass {
             Set.of(
                     Control.POWER,
                     Control.DAMAGE_DISK,
+                    Control.DAMAGE_FILES,
                     Control.FAIL_SYNC,
                     Control.FILL_DISK,
                     Control.REPLACE_DISK);

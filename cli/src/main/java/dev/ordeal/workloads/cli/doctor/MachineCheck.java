@@ -3,10 +3,10 @@ package dev.ordeal.workloads.cli.doctor;
 import com.sun.management.OperatingSystemMXBean;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
-import dev.ordeal.nemesis.cluster.FakeTime;
 import dev.ordeal.nemesis.cluster.FreePorts;
 import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.nemesis.netns.NetnsCluster;
+import dev.ordeal.nemesis.process.ProcessClocks;
 import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -35,7 +35,7 @@ public final class MachineCheck {
             cores | give the machine 2 or more, or run with --nodes 3 --rate 50 | real nodes at the default rate
             memory | give the machine 2 GiB or more | clusters of JVM nodes
             signals | use Linux or macOS, or --cluster docker | --cluster process
-            libfaketime | apt-get install libfaketime | --faults clock on processes
+            clocks | use Linux and allow ptrace, or --cluster docker | --faults clock on processes
             python3 | install Python 3 | clients and examples in Python
             node | install Node 18 or newer | clients in JavaScript
             go | install Go | clients that are run with go run
@@ -70,7 +70,11 @@ public final class MachineCheck {
         String can = unix ? "can be stopped and continued" : "cannot be stopped and continued here";
         check("signals", unix, "processes " + can);
 
-        place("libfaketime", FakeTime.library());
+        Optional<String> whyNoClocks = ProcessClocks.whyNot();
+        check(
+                "clocks",
+                whyNoClocks.isEmpty(),
+                whyNoClocks.orElse("the wall clock of a process can be shifted"));
         for (TestedSystem system : Systems.all()) {
             system(system);
         }

@@ -147,12 +147,13 @@ public final class RunCommand extends OrdealCommand {
                 "membership: remove-one, remove-leader, transfer, several",
                 "replacement (only with --cluster sim)",
                 "election-storm",
-                "network: slow, slow-link (neither in Docker), flapping, duplicate (client requests), lossy, reorder, throttled (the last three need --cluster netns), reset (needs --cluster virtual or one-jvm)",
+                "network: slow, slow-link, flapping, duplicate (client requests), lossy (needs --cluster netns or containers), reorder, throttled (both need --cluster netns), reset (needs --cluster virtual or one-jvm)",
                 "disk: flip, full, fail, slow (on real nodes, all but the first need root)",
+                "file: flip, truncate (for the data_files in ordeal.yaml)",
                 "power: one, leader, minority, all (a power failure, which loses unsynced writes; on real nodes, it needs root)",
-                "clock: fast, slow, jump, freeze, or only for the leader: leader-fast, … (processes need libfaketime)",
+                "clock: fast, slow, jump, freeze; only if named: back, far-ahead, far-back; each also for the leader: leader-fast, …",
                 "tcp: split, small-buffers, break, forget; and power:silent (they need --cluster virtual or one-jvm)",
-                "--cluster sim supports all of these except outside, throttled, reset, disk:fail, tcp and power:silent."
+                "--cluster sim supports all of these except outside, throttled, reset, disk:fail, file, tcp, power:silent, and the clock faults that must be named."
             })
     private String faults = "none";
 

@@ -79,7 +79,7 @@ final class DoctorCommandTest {
                         "Docker",
                         "namespaces",
                         "virtual time",
-                        "libfaketime",
+                        "clocks",
                         "system etcd",
                         "python3")) {
             assertThat(out.toString()).containsPattern("(?m)^[✓-] " + Pattern.quote(what) + " ");

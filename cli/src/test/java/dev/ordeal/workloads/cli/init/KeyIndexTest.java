@@ -27,7 +27,7 @@ final class KeyIndexTest {
 
     /// The sections for top-level keys without an entry below.
     private static final String GENERAL_SECTIONS =
-            "../your-system.md#the-description nodes.md#the-cluster-and-the-date nodes.md#your-variables explore.md#what-a-description-can-add ../faults.md#stop";
+            "../your-system.md#the-description nodes.md#the-cluster-and-the-date nodes.md#your-variables explore.md#what-a-description-can-add ../faults.md#stop fault-details.md#damaged-files";
 
     private static final String REQUEST_SECTIONS =
             "operations.md#http http-apis.md#common-settings http-apis.md#kept-values http-apis.md#redirects-pages-and-polling http-apis.md#graphql"

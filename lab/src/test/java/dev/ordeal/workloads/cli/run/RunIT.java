@@ -11,6 +11,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.cluster.FakeTime;
+import dev.ordeal.nemesis.process.ProcessClocks;
 import dev.ordeal.workloads.cli.Main;
 import dev.ordeal.workloads.cli.terminal.Output;
 import java.io.IOException;
@@ -111,7 +112,7 @@ final class RunIT {
     /// The service must not depend on wall clocks.
     @Test
     void correctClusterIsValidWithWrongWallClocks() {
-        assumeTrue(FakeTime.library().isPresent());
+        assumeTrue(ProcessClocks.whyNot().isEmpty() || FakeTime.library().isPresent());
         int code = registerUnder("clock,partition:leader");
         assertThat(code).as(out + "\n" + err).isZero();
         assertThat(out.toString())

@@ -1,9 +1,11 @@
 package dev.ordeal.systems.etcd.complete;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.ContainerImage;
+import dev.ordeal.nemesis.system.DataFiles;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
@@ -29,7 +31,7 @@ import java.util.TreeMap;
 
 /// etcd with its weak modes, its leader, an image for containers, and all kinds of data.
 public final class CompleteEtcd extends Etcd
-        implements Leadership, ContainerImage, SelfContained, Explorable {
+        implements Leadership, ContainerImage, DataFiles, SelfContained, Explorable {
     /// The mode in which a node answers reads from its own state. etcd documents that they may be stale.
     private static final String SERIALIZABLE_READS = "serializable-reads";
 
@@ -162,6 +164,11 @@ public final class CompleteEtcd extends Etcd
     }
 
     /// Contains this machine's etcd, so that the image can be built without a package server.
+    @Override
+    public List<String> dataFiles(NodeId node) {
+        return List.of("member/wal/*.wal", "member/snap/*");
+    }
+
     @Override
     public Path imageFolder() {
         try {

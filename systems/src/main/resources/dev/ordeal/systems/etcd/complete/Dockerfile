@@ -3,7 +3,7 @@
 ARG BASE_IMAGE=debian:bookworm-slim
 FROM $BASE_IMAGE
 COPY . /opt/etcd/
-RUN /opt/etcd/etcd --version >/dev/null 2>&1 && command -v iptables >/dev/null || { \
-      rm -f /opt/etcd/etcd && apt-get update && apt-get install -y --no-install-recommends iptables etcd-server && \
+RUN /opt/etcd/etcd --version >/dev/null 2>&1 || { \
+      rm -f /opt/etcd/etcd && apt-get update && apt-get install -y --no-install-recommends etcd-server && \
       rm -rf /var/lib/apt/lists/* && ln -s "$(command -v etcd)" /opt/etcd/etcd; \
     }

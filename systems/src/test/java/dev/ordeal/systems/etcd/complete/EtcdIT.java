@@ -217,10 +217,7 @@ class EtcdIT {
                 .get()
                 .asString()
                 .startsWith("etcd has no membership: ");
-        assertThat(cluster.whyUnsupported(Faults.parse("clock:jump").getFirst()))
-                .get()
-                .asString()
-                .startsWith("etcd has no wall clocks: ");
-        assertThat(cluster.whyUnsupported(Faults.parse("partition:leader").getFirst())).isEmpty();
+        assertThat(Faults.parse("partition:leader,clock:jump,file"))
+                .allMatch(fault -> cluster.whyUnsupported(fault).isEmpty());
     }
 }

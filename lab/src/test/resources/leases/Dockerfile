@@ -1,0 +1,3 @@
+FROM scratch
+COPY leases /leases
+USER 12345

@@ -1,0 +1,51 @@
+package dev.ordeal.nemesis.docker;
+
+import com.github.dockerjava.api.DockerClient;
+import dev.ordeal.nemesis.helper.HelperProcess;
+import dev.ordeal.nemesis.helper.HelperProgram;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+
+/// What [ContainerFaults] needs from a Docker engine. It is reached in the same way as the nodes' containers are.
+public interface ContainerEngine {
+    /// Uses the command `docker`, with the user's context and credentials.
+    static ContainerEngine ofCommand() {
+        return new CommandEngine();
+    }
+
+    static ContainerEngine of(DockerClient docker) {
+        return new DockerJavaEngine(docker);
+    }
+
+    /// A running container.
+    ///
+    /// @param pidMode empty if it has a PID namespace of its own
+    /// @param addresses its IPv4 address on each network
+    record Inspection(String pidMode, String networkMode, SortedMap<String, String> addresses) {}
+
+    /// A container with only the helper. The engine removes it when the helper ends.
+    ///
+    /// @param mode the helper's argument
+    /// @param pidMode and `networkMode` as for `docker run`
+    /// @param devices that it gets under the same path
+    record HelperContainer(
+            String image,
+            String mode,
+            String pidMode,
+            String networkMode,
+            List<String> capabilities,
+            List<String> devices,
+            Map<String, String> labels) {}
+
+    /// The engine's processor: `amd64`.
+    String architecture() throws IOException;
+
+    /// Makes an image that has only the helper, unless there is one with this name.
+    void makeImage(String name, HelperProgram helper) throws IOException;
+
+    Inspection inspect(String container) throws IOException;
+
+    HelperProcess run(HelperContainer container) throws IOException;
+}

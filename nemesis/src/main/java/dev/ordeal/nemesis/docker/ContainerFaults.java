@@ -1,0 +1,378 @@
+package dev.ordeal.nemesis.docker;
+
+import dev.ordeal.nemesis.Link;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.LinkTrouble;
+import dev.ordeal.nemesis.docker.ContainerEngine.HelperContainer;
+import dev.ordeal.nemesis.docker.ContainerEngine.Inspection;
+import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.helper.HelperProcess;
+import dev.ordeal.nemesis.helper.HelperProgram;
+import dev.ordeal.nemesis.helper.ShiftedClocks;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Injects network and clock faults into containers, whatever their images contain. After each start of a node, a helper container joins
+/// its PID and network namespaces, and ends with it. The helper of the sender cuts a link, delays its packets, or drops some of them.
+public final class ContainerFaults implements AutoCloseable {
+    public static final Set<Control> IMPAIRMENTS = Set.of(Control.DELAY, Control.LOSE);
+
+    private static final int ALL_LOST = 1_000_000;
+
+    /// The time for packets to arrive after their delay.
+    private static final long MARGIN_NANOS = 20_000_000;
+
+    private final ContainerEngine engine;
+    private final Map<String, String> labels;
+    private final Predicate<NodeId> isAlive;
+    private final ShiftedClocks clocks = new ShiftedClocks();
+    private final Map<NodeId, Node> nodes = new ConcurrentSkipListMap<>();
+    private final AtomicInteger nodeCount = new AtomicInteger();
+
+    /// Held while packets are sent and counted.
+    private final ReentrantLock counting = new ReentrantLock();
+
+    private final ReentrantLock importing = new ReentrantLock();
+    private @Nullable String image;
+    private volatile boolean shiftsClocks;
+    private volatile boolean closed;
+    private volatile Set<Link> cut = Set.of();
+    private volatile LinkTrouble trouble = LinkTrouble.of(List.of());
+
+    private final class Node {
+        /// Tells its probes from those of other nodes.
+        final int number = nodeCount.incrementAndGet();
+
+        /// Held while its helper is started, changed or closed.
+        final ReentrantLock lock = new ReentrantLock();
+
+        /// By network. They are kept while it is down, so that its links are cut when it comes back.
+        volatile SortedMap<String, String> addresses = new TreeMap<>();
+
+        volatile @Nullable HelperProcess helper;
+        volatile int probePort;
+
+        /// Why its links cannot be impaired; empty if they can.
+        volatile String failure = "";
+
+        /// What its helper was last told about its links.
+        String links = "";
+    }
+
+    /// @param isAlive asks the engine whether a node runs or is paused
+    public ContainerFaults(ContainerEngine engine, Path directory, Predicate<NodeId> isAlive) {
+        this(engine, OwnerLabels.ofRun(UUID.randomUUID().toString(), directory), isAlive);
+    }
+
+    ContainerFaults(ContainerEngine engine, Map<String, String> labels, Predicate<NodeId> isAlive) {
+        this.engine = engine;
+        this.labels = labels;
+        this.isAlive = isAlive;
+    }
+
+    private String image() throws IOException {
+        importing.lock();
+        try {
+            if (image == null) {
+                HelperProgram program = HelperProgram.of(engine.architecture());
+                String name = "ordeal-helper:" + program.version();
+                engine.makeImage(name, program);
+                image = name;
+            }
+            return image;
+        } finally {
+            importing.unlock();
+        }
+    }
+
+    /// Lets the helpers shift clocks, if the engine's machine allows it. Call it before any node has started.
+    ///
+    /// @return why it does not; empty if it does
+    public Optional<String> enableClocks() {
+        List<String> capabilities = List.of("SYS_PTRACE");
+        try (HelperProcess trial =
+                engine.run(
+                        new HelperContainer(
+                                image(), "trial", "", "none", capabilities, List.of(), labels))) {
+            trial.requireSuccessfulTrial();
+            shiftsClocks = true;
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(
+                    "the Docker engine does not let Ordeal shift the clock of a container (%s): leave out clock faults, or use --cluster virtual"
+                            .formatted(e.getMessage()));
+        }
+    }
+
+    public ShiftedClocks clocks() {
+        return clocks;
+    }
+
+    /// Whether the node must have a fault as soon as it runs.
+    boolean awaitsStart(NodeId id) {
+        return clocks.isShifted(id)
+                || nodes.keySet().stream().anyMatch(to -> !impairment(id, to).isEmpty());
+    }
+
+    /// Gives a container that was just started its helper, and the faults that are in force.
+    ///
+    /// @param isPeerAddress whether other nodes may use this address of the container
+    public void started(NodeId id, String container, Predicate<String> isPeerAddress) {
+        Node node = nodes.computeIfAbsent(id, first -> new Node());
+        node.lock.lock();
+        try {
+            closeHelper(node);
+            if (!closed) {
+                Inspection found = engine.inspect(container);
+                SortedMap<String, String> addresses = new TreeMap<>(found.addresses());
+                addresses.values().removeIf(isPeerAddress.negate());
+                takeOver(node, addresses);
+                startHelper(id, node, container, found);
+            }
+        } catch (IOException e) {
+            node.failure = String.valueOf(e.getMessage());
+            clocks.refuse(id, node.failure);
+        } finally {
+            node.lock.unlock();
+        }
+        reachLinks();
+    }
+
+    /// The engine may have given it the address of a node that is down.
+    private synchronized void takeOver(Node node, SortedMap<String, String> addresses) {
+        for (Node other : nodes.values()) {
+            SortedMap<String, String> kept = new TreeMap<>(other.addresses);
+            kept.entrySet().removeAll(addresses.entrySet());
+            other.addresses = other == node ? addresses : kept;
+        }
+    }
+
+    /// The helper never joins a namespace that is not the node's own, since it would change more than the node there.
+    private void startHelper(NodeId id, Node node, String container, Inspection found)
+            throws IOException {
+        String joined = "container:" + container;
+        boolean ownsProcesses = Set.of("", "private").contains(found.pidMode());
+        boolean ownsNetwork = !found.networkMode().matches("host|container:.*");
+        HelperProcess helper =
+                engine.run(
+                        new HelperContainer(
+                                image(),
+                                "container",
+                                ownsProcesses ? joined : "",
+                                ownsNetwork ? joined : "none",
+                                shiftsClocks
+                                        ? List.of("NET_ADMIN", "NET_RAW", "SYS_PTRACE")
+                                        : List.of("NET_ADMIN", "NET_RAW"),
+                                List.of("/dev/net/tun"),
+                                labels));
+        node.helper = helper;
+        node.probePort = Integer.parseInt(helper.ask("port"));
+        node.failure = ownsNetwork ? "" : "it shares the network of " + found.networkMode();
+        if (!ownsProcesses) {
+            clocks.refuse(id, "it shares the processes of " + found.pidMode());
+        } else if (shiftsClocks) {
+            clocks.started(id, helper, List.of());
+        }
+    }
+
+    private static void closeHelper(Node node) {
+        HelperProcess helper = node.helper;
+        node.helper = null;
+        node.links = "";
+        if (helper != null) {
+            helper.close();
+        }
+    }
+
+    public void cut(Set<Link> links) {
+        cut = Set.copyOf(links);
+        reachLinks();
+    }
+
+    public void impair(LinkTrouble now) {
+        trouble = now;
+        reachLinks();
+    }
+
+    private void reachLinks() {
+        nodes.forEach(this::reachLinks);
+    }
+
+    /// A node whose helper is starting gets its links afterwards.
+    private void reachLinks(NodeId id, Node node) {
+        node.lock.lock();
+        try {
+            String wanted = wantedLinks(id, node);
+            if (wanted.equals(node.links)) {
+                return;
+            }
+            HelperProcess helper = node.helper;
+            if (helper == null || !node.failure.isEmpty()) {
+                throw new IOException(node.failure);
+            }
+            node.links = "unknown";
+            helper.ask("links" + wanted);
+            node.links = wanted;
+        } catch (IOException e) {
+            // A helper ends with its node, before the engine knows. The probe will show that.
+            HelperProcess helper = node.helper;
+            boolean hasEnded = helper != null && node.failure.isEmpty() && helper.hasEnded();
+            if (!hasEnded
+                    && !closed
+                    && !Thread.currentThread().isInterrupted()
+                    && isAlive.test(id)) {
+                throw new ClusterException(
+                        "the links of %s cannot be changed: %s".formatted(id, e.getMessage()), e);
+            }
+        } finally {
+            node.lock.unlock();
+        }
+    }
+
+    private String wantedLinks(NodeId id, Node from) throws IOException {
+        StringBuilder links = new StringBuilder();
+        for (Map.Entry<NodeId, Node> to : nodes.entrySet()) {
+            String impairment = impairment(id, to.getKey());
+            if (!impairment.isEmpty()) {
+                for (String address : addresses(from, to.getValue())) {
+                    links.append(" " + address + " " + impairment);
+                }
+            }
+        }
+        return links.toString();
+    }
+
+    /// The delay and the loss of a link, as the helper takes them; empty if it has neither.
+    private String impairment(NodeId from, NodeId to) {
+        if (from.equals(to)) {
+            return "";
+        }
+        Link link = new Link(from, to);
+        long late = trouble.lateNanos(link);
+        long lost =
+                cut.contains(link)
+                        ? ALL_LOST
+                        : Math.round(ALL_LOST * trouble.lost().getOrDefault(link, 0.0));
+        return late == 0 && lost == 0 ? "" : late + " " + lost;
+    }
+
+    /// The addresses of a node on the networks that it shares with the sender, as numbers.
+    private static List<String> addresses(Node from, Node to) throws IOException {
+        SortedMap<String, String> shared = new TreeMap<>(to.addresses);
+        shared.keySet().retainAll(from.addresses.keySet());
+        for (Map.Entry<String, String> address : shared.entrySet()) {
+            byte[] bytes = InetAddress.getByName(address.getValue()).getAddress();
+            address.setValue(Integer.toUnsignedString(ByteBuffer.wrap(bytes).getInt()));
+        }
+        return List.copyOf(shared.values());
+    }
+
+    /// The two ends of a link that can be probed.
+    ///
+    /// @param destination the address and port of the receiver
+    private record Ends(
+            HelperProcess sender, int senderNumber, HelperProcess receiver, String destination) {
+        int arrived() throws IOException {
+            return Integer.parseInt(receiver.ask("count " + senderNumber));
+        }
+    }
+
+    private Ends ends(Link link) throws IOException {
+        HelperProcess sender = helper(link.from());
+        HelperProcess receiver = helper(link.to());
+        Node from = Objects.requireNonNull(nodes.get(link.from()));
+        Node to = Objects.requireNonNull(nodes.get(link.to()));
+        List<String> addresses = addresses(from, to);
+        if (addresses.isEmpty()) {
+            throw new IOException("they share no network");
+        }
+        return new Ends(sender, from.number, receiver, addresses.getFirst() + " " + to.probePort);
+    }
+
+    private HelperProcess helper(NodeId id) throws IOException {
+        Node node = nodes.get(id);
+        HelperProcess helper = node == null ? null : node.helper;
+        if (node != null && !node.failure.isEmpty()) {
+            throw new IOException("the links of " + id + " cannot be changed: " + node.failure);
+        }
+        if (helper == null || helper.hasEnded()) {
+            throw new IOException(id + " or its helper does not run");
+        }
+        return helper;
+    }
+
+    /// Whether a packet over the link is answered in time.
+    public boolean reaches(Link link, Duration timeout) throws IOException {
+        Ends ends = ends(link);
+        return ends.sender.ask("ping " + ends.destination, timeout).isPresent();
+    }
+
+    /// Sends packets over those of the links that can be probed, and returns how many arrived.
+    public Map<Link, Integer> arrivals(Set<Link> links, int packets) {
+        counting.lock();
+        try {
+            Map<Link, Ends> probed = new TreeMap<>();
+            Map<Link, Integer> before = new HashMap<>();
+            for (Link link : links) {
+                try {
+                    Ends ends = ends(link);
+                    before.put(link, ends.arrived());
+                    ends.sender.ask(
+                            "send %s %s %s"
+                                    .formatted(ends.destination, ends.senderNumber, packets));
+                    probed.put(link, ends);
+                } catch (IOException e) {
+                    // One of its nodes is down.
+                }
+            }
+            long slowest = links.stream().mapToLong(trouble::lateNanos).max().orElse(0);
+            LockSupport.parkNanos(slowest + MARGIN_NANOS);
+            Map<Link, Integer> arrived = new TreeMap<>();
+            probed.forEach((link, ends) -> {
+                try {
+                    ends.sender.ask("count 0"); // It sends what is due before it responds.
+                    arrived.put(link, ends.arrived() - before.getOrDefault(link, 0));
+                } catch (IOException e) {
+                    // One of its nodes has ended meanwhile.
+                }
+            });
+            return arrived;
+        } finally {
+            counting.unlock();
+        }
+    }
+
+    /// Removes the helpers, which open all links and set all clocks right.
+    @Override
+    public void close() {
+        closed = true;
+        nodes.values().parallelStream()
+                .forEach(node -> {
+                    node.lock.lock();
+                    try {
+                        closeHelper(node);
+                    } finally {
+                        node.lock.unlock();
+                    }
+                });
+    }
+}
