@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.plan;
 
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.DiskFailure;
 import dev.ordeal.nemesis.fault.Injection;
@@ -92,6 +93,44 @@ final class RealTimeSpacing {
         return strikes;
     }
 
+    /// Gives each partition the clock strike that is nearest to it, with the same time and duration. A wrong clock does harm mostly while
+    /// its node is cut off, and so few strikes would seldom meet by chance. Clock strikes that would overlap with these are dropped.
+    static List<Strike> withClocksAtPartitions(List<Strike> background, List<Strike> foreground) {
+        List<Strike> unmoved = new ArrayList<>(background);
+        List<Strike> strikes = new ArrayList<>();
+        for (Strike partition : foreground) {
+            Optional<Strike> nearest =
+                    unmoved.stream()
+                            .filter(RealTimeSpacing::isOfClock)
+                            .min(
+                                    Comparator.comparingLong(strike ->
+                                            Math.abs(strike.atNanos() - partition.atNanos())));
+            if (nearest.isPresent() && partition.fault().needs().contains(Control.CUT)) {
+                Strike clock = nearest.get();
+                unmoved.remove(clock);
+                strikes.add(
+                        new Strike(
+                                clock.id(),
+                                partition.atNanos(),
+                                partition.durationNanos(),
+                                clock.fault(),
+                                clock.choice()));
+            }
+        }
+        unmoved.removeIf(strike ->
+                isOfClock(strike)
+                        && strikes.stream()
+                                .anyMatch(moved ->
+                                        moved.atNanos() < strike.endNanos()
+                                                && strike.atNanos() < moved.endNanos()));
+        strikes.addAll(unmoved);
+        return strikes;
+    }
+
+    private static boolean isOfClock(Strike strike) {
+        return strike.fault().needs().contains(Control.CLOCK);
+    }
+
     /// Restarts come last in the first round, so that a slow one cannot keep another kind from its first strike.
     private List<Turn> inRounds(List<Strike> succession) {
         Map<String, Integer> counts = new HashMap<>();
@@ -135,6 +174,7 @@ final class RealTimeSpacing {
                 && switch (step.injection()) {
                     case Injection.Killed killed -> true;
                     case Injection.PowerLoss loss -> true;
+                    case Injection.FilesDamaged damaged -> true;
                     case Injection.DiskFailed disk -> disk.failure() != DiskFailure.SLOW;
                     default -> false;
                 };

@@ -74,7 +74,9 @@ record StrikePlan(RunSpec spec, FaultPace pace) {
         boolean overlaps = overlapping.nextInt(RUNS_PER_OVERLAPPING) == 0;
         RealTimeSpacing spacing = new RealTimeSpacing(spec, endOfStrikes(), overlapping);
         List<Strike> strikes = new ArrayList<>(spacing.spread(strikes(false, random), overlaps));
-        strikes.addAll(spacing.spread(strikes(true, background), false));
+        strikes.addAll(
+                RealTimeSpacing.withClocksAtPartitions(
+                        spacing.spread(strikes(true, background), false), strikes));
         return strikes;
     }
 

@@ -157,7 +157,7 @@ final class Strikes {
         List<CompletableFuture<?>> all = new ArrayList<>(ofStart);
         for (Strike strike : planned) {
             if (strike.trigger() == null) {
-                (strike.fault().isBackground() ? background : foreground).add(strike);
+                (runsInBackground(strike) ? background : foreground).add(strike);
             } else if (strike.trigger().inRelay() && cluster.isExact()) {
                 relay.add(strike);
                 finished.add(strike.id()); // The load is not extended for it.
@@ -177,6 +177,18 @@ final class Strikes {
                         planned.stream()
                                 .filter(strike -> begun.add(strike.id()))
                                 .forEach(strike -> recorder.skipped(strike, LOAD_OVER)));
+    }
+
+    /// In real time, foreground strikes may come later than planned. One that is planned for exactly the same period waits with them.
+    private boolean runsInBackground(Strike strike) {
+        return strike.fault().isBackground()
+                && !(realTime && planned.stream().anyMatch(other -> accompanies(strike, other)));
+    }
+
+    private static boolean accompanies(Strike strike, Strike other) {
+        return !other.fault().isBackground()
+                && other.atNanos() == strike.atNanos()
+                && other.durationNanos() == strike.durationNanos();
     }
 
     /// @param originNanos the time of the scheduler from which the planned times count

@@ -51,6 +51,26 @@ final class RealTimeSpacingTest {
     }
 
     @Test
+    void aClockIsWrongDuringAlmostEveryPartition() {
+        for (List<Strike> plan : plans("partition,clock", 60)) {
+            List<Strike> partitions = ofKind("partition", plan);
+            List<Strike> clocks = ofKind("clock", plan);
+            assertThat(partitions)
+                    .filteredOn(partition ->
+                            clocks.stream()
+                                    .anyMatch(clock ->
+                                            clock.atNanos() == partition.atNanos()
+                                                    && clock.endNanos() == partition.endNanos()))
+                    .hasSize(Math.min(partitions.size(), clocks.size()))
+                    .hasSizeGreaterThan(10);
+        }
+    }
+
+    private static List<Strike> ofKind(String kind, List<Strike> plan) {
+        return plan.stream().filter(strike -> strike.fault().kind().equals(kind)).toList();
+    }
+
+    @Test
     void laterStrikesOverlapInSomeRuns() {
         assertThat(plans("partition,kill,pause", 30))
                 .filteredOn(plan -> gaps(plan).stream().anyMatch(gap -> gap < 0))
