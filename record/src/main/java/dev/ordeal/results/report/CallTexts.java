@@ -33,7 +33,10 @@ record CallTexts(
         if (call.name().matches("(?i)(insert|replace) .*")) {
             return ofInsert(call, ofLane, brief);
         }
-        return keyCalls.contains(call) ? ofUpdate(call, brief) : brief;
+        return keyCalls.contains(call)
+                        || conflicts.stream().anyMatch(conflict -> conflict.write().equals(call))
+                ? ofUpdate(call, brief)
+                : brief;
     }
 
     /// A long UPDATE is reduced to the columns of its conflict, or else to those about which the key calls disagree.
@@ -79,6 +82,7 @@ record CallTexts(
                 keyCalls.stream()
                         .filter(call -> call.target().equals(target))
                         .map(CallTexts::assignments)
+                        .filter(cells -> !cells.isEmpty())
                         .toList();
         List<RowValues.Cell> all =
                 updates.stream().flatMap(List::stream).filter(cell -> !cell.isTime()).toList();

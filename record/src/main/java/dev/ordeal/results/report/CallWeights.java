@@ -17,7 +17,7 @@ final class CallWeights {
 
     /// From the most important to the least.
     enum Weight {
-        /// An end of the window, a write of the damage, a call that was held back, or a call of a [Conflict].
+        /// An end of the window, a write of the damage, a call that was held back, or a call of the nearest [Conflict]s.
         KEY,
         /// A call with the values of the damage, or a call that failed, was repeated or lost its response.
         TOUCH,
@@ -35,6 +35,7 @@ final class CallWeights {
     private final Map<ServiceCall, Weight> weights = new LinkedHashMap<>();
     private final Set<ServiceCall> keyWrites;
     private final Set<ServiceCall> conflicting;
+    private final Set<ServiceCall> nearest;
 
     /// @param marked the ends of the window, and the calls that were held back
     CallWeights(
@@ -47,7 +48,8 @@ final class CallWeights {
         this.damage = damage;
         this.marked = marked;
         keyWrites = keyWrites(damage.writes(), marked);
-        conflicting = conflicts.calls();
+        conflicting = conflicts.callsOf(conflicts.all);
+        nearest = conflicts.callsOf(conflicts.nearest());
         for (RequestLane lane : lanes) {
             Set<ServiceCall> informative =
                     new HashSet<>(ServiceCalls.withoutRepeatedReads(lane.calls()));
@@ -118,8 +120,11 @@ final class CallWeights {
     }
 
     private Weight weight(ServiceCall call, RequestLane lane) {
-        if (marked.contains(call) || keyWrites.contains(call) || conflicting.contains(call)) {
+        if (marked.contains(call) || keyWrites.contains(call) || nearest.contains(call)) {
             return Weight.KEY;
+        }
+        if (conflicting.contains(call)) {
+            return Weight.TOUCH;
         }
         if (damage.writes().contains(call)) {
             return Weight.BOOKKEEPING;

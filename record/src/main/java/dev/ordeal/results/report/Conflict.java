@@ -82,15 +82,24 @@ record Conflict(ServiceCall read, ServiceCall write, List<Cell> seen, List<Cell>
             ServiceCall read, ServiceCall write, List<Cell> asked, List<Cell> set) {
         List<Cell> wanted = asked.stream().filter(set::contains).toList();
         boolean asksForOthers =
-                wanted.isEmpty()
-                        && asked.stream()
-                                .anyMatch(cell ->
-                                        set.stream()
-                                                .anyMatch(other ->
-                                                        other.column().equals(cell.column())));
+                asked.stream()
+                        .filter(cell ->
+                                wanted.stream()
+                                        .noneMatch(found -> found.column().equals(cell.column())))
+                        .anyMatch(cell ->
+                                set.stream()
+                                        .anyMatch(other ->
+                                                other.column().equals(cell.column())
+                                                        && isLiteral(cell)
+                                                        && isLiteral(other)));
         return asksForOthers
                 ? Optional.empty()
                 : Optional.of(new Conflict(read, write, List.of(), wanted));
+    }
+
+    /// A join compares with a column, and an insert may leave a value to the database.
+    private static boolean isLiteral(Cell cell) {
+        return cell.value().matches(".*\\d.*");
     }
 
     private static List<Cell> cells(String text) {

@@ -51,7 +51,9 @@ final class Conflicts {
             if (end.is(
                     exchange -> exchange.access().effect() != RecordedExchange.Effect.ROLLBACK)) {
                 reads.reversed().stream()
-                        .filter(read -> read.lastNanos() < end.arrivedNanos())
+                        .filter(read ->
+                                read.lastNanos() < end.arrivedNanos()
+                                        && !readsBack(read, write, reader))
                         .flatMap(read -> Conflict.of(read, write).stream())
                         .forEach(found::add);
             }
@@ -99,6 +101,15 @@ final class Conflicts {
                 + (marked.contains(endOf(write, writer)) ? 1 : 0);
     }
 
+    /// Whether the reader has done its own writes to that data, and only reads it for its response.
+    private boolean readsBack(ServiceCall read, ServiceCall other, RequestLane reader) {
+        return !leadsToWrite(read, other, reader)
+                && own(reader)
+                        .anyMatch(call ->
+                                call.is(RecordedExchange::isWrite)
+                                        && call.target().equals(other.target()));
+    }
+
     /// Whether the reader goes on to write the same data itself.
     private boolean leadsToWrite(ServiceCall read, ServiceCall other, RequestLane reader) {
         return ownWrite(read, other, reader).isPresent();
@@ -114,13 +125,19 @@ final class Conflicts {
                 .min(Comparator.comparing(call -> !call.name().equals(other.name())));
     }
 
-    /// The reads and the writes.
-    Set<ServiceCall> calls() {
+    /// For each request, the one that is nearest to the damage.
+    List<Conflict> nearest() {
+        Set<RequestLane> readers = new HashSet<>();
+        return all.stream().filter(conflict -> readers.add(laneOf(conflict.read()))).toList();
+    }
+
+    /// The reads and the writes of some of them.
+    Set<ServiceCall> callsOf(List<Conflict> some) {
         Set<ServiceCall> calls = new HashSet<>();
-        for (Conflict conflict : all) {
+        for (Conflict conflict : some) {
             calls.addAll(List.of(conflict.read(), conflict.write()));
             RequestLane reader = laneOf(conflict.read());
-            if (all.stream()
+            if (some.stream()
                     .noneMatch(other ->
                             reader.calls().contains(other.write())
                                     && other.write().target().equals(conflict.write().target()))) {
@@ -137,7 +154,7 @@ final class Conflicts {
     /// One for each conflict, and one for two that mirror each other.
     List<String> sentences() {
         List<String> sentences = new ArrayList<>();
-        for (Conflict conflict : all) {
+        for (Conflict conflict : Stream.concat(nearest().stream(), all.stream()).toList()) {
             boolean isMirrored =
                     all.stream()
                             .anyMatch(other ->
