@@ -38,7 +38,7 @@ operations:
     steps:
       - {http: POST /files, multipart: {note: {data: text, filename: a.txt}}, compression: gzip, redirects: 2}
       - {http: POST /graphql, graphql: {query: "{files {id}}"}, pages: {offset: skip, max: 5}, retry: 3}
-serial: {ignore: [audit/time], accept: {order + order: [audit/count]}, without: [order]}
+serial: {rows: {compare: [ledger]}, ignore: [audit/time], accept: {order + order: [audit/count]}, without: [order]}
 outside:
   pay.example.com: {charges: {http: POST /charges, status: 201}}
 checks:

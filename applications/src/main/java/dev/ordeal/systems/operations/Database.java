@@ -54,7 +54,7 @@ public record Database(
     }
 
     /// A connection that commits nothing by itself.
-    Connection connect(Address node) throws IOException, SQLException {
+    public Connection connect(Address node) throws IOException, SQLException {
         Address server = location == null ? node : location.address();
         Properties properties = new Properties();
         properties.putAll(Map.of("user", user, "password", password));

@@ -28,7 +28,7 @@ final class ChecksSection {
     final Map<String, StubRead> stubReads = new HashMap<>();
 
     private final List<DeclaredCheck> declared = new ArrayList<>();
-    private final @Nullable SerialCheck serial;
+    final @Nullable SerialCheck serial;
     private final Section file;
     private final LoadDescription load;
 

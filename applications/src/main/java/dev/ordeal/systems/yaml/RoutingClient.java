@@ -3,6 +3,7 @@ package dev.ordeal.systems.yaml;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.history.ErrorKind;
+import dev.ordeal.checker.serial.RowsRead;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
@@ -12,8 +13,10 @@ import dev.ordeal.nemesis.client.Transcript;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.systems.operations.Database;
 import dev.ordeal.systems.operations.DescribedClient;
 import dev.ordeal.systems.operations.Sessions;
+import dev.ordeal.systems.rows.RowReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +36,7 @@ final class RoutingClient implements ReportingClient {
     private final Placement node;
     private final DescribedClient described;
     private final AtomicLong turnedAway;
+    private final RowReader rows;
     private final @Nullable Transcript transcript;
 
     /// That of `client` or `client_of`; null: there is none.
@@ -45,7 +49,9 @@ final class RoutingClient implements ReportingClient {
             @Nullable Sessions sessions,
             @Nullable Transcript transcript,
             @Nullable Client coded,
-            AtomicLong turnedAway) {
+            AtomicLong turnedAway,
+            RowReader rows) {
+        this.rows = rows;
         this.turnedAway = turnedAway;
         this.description = description;
         this.node = node;
@@ -109,6 +115,13 @@ final class RoutingClient implements ReportingClient {
                             ? description.outside.effects(read.route())
                             : description.outside.requests(read.route());
             return Completion.saw(new ObjectMapper().convertValue(rows, List.class));
+        }
+        if (operation.f().equals(RowsRead.OPERATION) && description.database != null) {
+            Database database = description.database.seenFrom(node, description);
+            return rows.read(
+                    () -> database.connect(node.address(TestedSystem.CLIENT)),
+                    database.driver(),
+                    timeout);
         }
         Tests tests = description.load.tests;
         if (tests != null && tests.isCommand(operation.f())) {

@@ -1,5 +1,6 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.checker.serial.RowsRead;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.checker.serial.SerialCheck.Request;
 import dev.ordeal.checker.serial.Variant;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The key `serial`: `true`, or a map with the exceptions.
 final class SerialSection {
@@ -26,6 +28,7 @@ final class SerialSection {
     private final List<Request> requests = new ArrayList<>();
     private final Map<String, List<String>> accepted = new TreeMap<>();
     private List<String> ignored = List.of();
+    private SerialCheck.@Nullable Rows rows;
 
     private SerialSection(Operations operations, OwnLoad load, Set<String> routes) {
         this.operations = operations;
@@ -54,6 +57,7 @@ final class SerialSection {
                 .ifPresent(checks ->
                         checks.refuse(KEY, "there is already a check named serial: rename yours"));
         SerialSection serial = new SerialSection(description.operations, load, routes);
+        exceptions.ifPresent(section -> serial.readRows(section, file.has("database")));
         exceptions.ifPresent(serial::readExceptions);
         return Optional.of(
                 new SerialCheck(
@@ -65,7 +69,8 @@ final class SerialSection {
                         !description.operations.sessionRules().logins().isEmpty(),
                         !file.has("settle"),
                         serial.ignored,
-                        serial.accepted));
+                        serial.accepted,
+                        serial.rows));
     }
 
     private static List<String> names(List<OwnLoad.Kind> kinds) {
@@ -91,6 +96,25 @@ final class SerialSection {
             return Request.Kind.READ;
         }
         return step.call().method().equals("DELETE") ? Request.Kind.DELETE : Request.Kind.CHANGE;
+    }
+
+    private void readRows(Section serial, boolean hasDatabase) {
+        if (serial.isMap(RowsRead.ROWS)) {
+            Section section = serial.section(RowsRead.ROWS).orElseThrow();
+            rows = new SerialCheck.Rows(section.oneOrMore("compare"));
+            section.nothingElse();
+        } else if (serial.flag(RowsRead.ROWS).orElse(false)) {
+            rows = new SerialCheck.Rows(List.of());
+        }
+        if (rows != null && !hasDatabase) {
+            serial.problem(
+                    RowsRead.ROWS,
+                    "serial.rows reads a PostgreSQL, MySQL or MariaDB database: add  database: {service: NAME}");
+        } else if (rows != null && names(load.last()).contains(RowsRead.ROWS)) {
+            serial.problem(
+                    RowsRead.ROWS,
+                    "the fields of tables begin with rows: rename your operation of that name");
+        }
     }
 
     private void readExceptions(Section serial) {
@@ -142,6 +166,9 @@ final class SerialSection {
         List<String> reads = new ArrayList<>(names(load.last()));
         if (!stubs.isEmpty()) {
             reads.add(SerialCheck.OUTSIDE);
+        }
+        if (rows != null) {
+            reads.add(RowsRead.ROWS);
         }
         List<String> fields = section.oneOrMore(key);
         for (String field : fields) {

@@ -1,6 +1,8 @@
 package dev.ordeal.systems.yaml;
 
 import dev.ordeal.checker.declared.RequestTemplates;
+import dev.ordeal.checker.serial.RowsRead;
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Operation;
@@ -36,6 +38,7 @@ import dev.ordeal.systems.DescribedSystem;
 import dev.ordeal.systems.fetch.Commands;
 import dev.ordeal.systems.operations.DescribedOperation;
 import dev.ordeal.systems.operations.Sessions;
+import dev.ordeal.systems.rows.RowReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,6 +82,7 @@ class YamlSystem extends DescribedSystem
     /// What [#prepare] has yet to do for the keys of a built-in workload.
     private final List<Operation> keyCreations = new ArrayList<>();
 
+    private RowReader rows;
     private boolean isSetUp;
     private @Nullable Transcript transcript;
 
@@ -90,6 +94,7 @@ class YamlSystem extends DescribedSystem
         ports = called.ports();
         claims = description.load.claims;
         sessions = newSessions(Integer.MAX_VALUE, flow -> {});
+        rows = newRowReader();
         readyIsAnAnswer = called.ready() instanceof Readiness.Answers;
     }
 
@@ -366,7 +371,14 @@ class YamlSystem extends DescribedSystem
     @Override
     public Client open(Placement node, long process) throws Exception {
         return new RoutingClient(
-                description, node, process, sessions, transcript, coded(node, process), turnedAway);
+                description,
+                node,
+                process,
+                sessions,
+                transcript,
+                coded(node, process),
+                turnedAway,
+                rows);
     }
 
     @Override
@@ -375,6 +387,7 @@ class YamlSystem extends DescribedSystem
             Supplier<List<String>> keys,
             Consumer<Map<String, @Nullable Object>> onFlow) {
         sessions = newSessions(clients, onFlow);
+        rows = newRowReader();
         isSetUp = false;
         keyCreations.clear();
         for (OwnLoad.Kind kind : description.load.operations.creatingKeys()) {
@@ -383,6 +396,14 @@ class YamlSystem extends DescribedSystem
                             keyCreations.add(
                                     new Operation(kind.name(), key, kind.name() + "-" + key)));
         }
+    }
+
+    /// Only in a simulation is it certain that the database is the run's own, since no other can be reached there.
+    private RowReader newRowReader() {
+        SerialCheck serial = description.checks.serial;
+        List<String> ignored = serial == null ? List.of() : serial.ignored();
+        return new RowReader(
+                table -> ignored.contains(RowsRead.pathOf(table)), ProgramWithStreams.isNeeded());
     }
 
     private @Nullable Sessions newSessions(
@@ -503,6 +524,7 @@ class YamlSystem extends DescribedSystem
 
     @Override
     public synchronized void close() {
+        rows.close();
         if (program != null) {
             program.close();
             program = null;

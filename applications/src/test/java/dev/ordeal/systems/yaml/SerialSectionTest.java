@@ -86,6 +86,7 @@ final class SerialSectionTest {
             delimiter = '|',
             textBlock =
                     """
+                    {rows: true}                  | add  database: {service: NAME}
                     {ignore: [/seat]}             | must begin with the name of an operation
                     {accept: {buy + buy: orders}} | choose from buy#1, buy#2, cancel
                     {without: [sell]}             | the load has no operation "sell"

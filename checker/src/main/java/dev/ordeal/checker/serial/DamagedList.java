@@ -103,6 +103,12 @@ record DamagedList(String owner, List<JsonNode> elements, String member) {
                         Comparator.comparing((String name) -> !name.equalsIgnoreCase("id"))
                                 .thenComparing(name -> !name.equals(member))
                                 .thenComparing(this::isSameInAll))
+                .filter(name ->
+                        name.equals(member)
+                                || !elements.getFirst()
+                                        .path(name)
+                                        .asText()
+                                        .matches("\\{(time|id.*)}"))
                 .limit(MAX_MEMBERS)
                 .toList();
     }

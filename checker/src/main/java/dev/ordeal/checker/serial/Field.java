@@ -28,7 +28,8 @@ record Field(String path, Aspect aspect) implements Comparable<Field> {
 
     String read() {
         String[] names = path.split("/", 3);
-        return names[0].equals(SerialCheck.OUTSIDE) && names.length > 1
+        return (names[0].equals(SerialCheck.OUTSIDE) && names.length > 1)
+                        || RowsRead.Place.of(path).isPresent()
                 ? names[0] + "/" + names[1]
                 : names[0];
     }

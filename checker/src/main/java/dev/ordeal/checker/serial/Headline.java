@@ -143,11 +143,32 @@ record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells ce
 
     private String fact(Field field) {
         String value = cells.brief(field).getLast();
+        RowsRead.Place place = RowsRead.Place.of(field.path()).orElse(null);
+        if (place != null) {
+            return factOfTable(place, field.aspect(), value);
+        }
         if (field.aspect() != Aspect.LENGTH) {
             return field.path() + " is " + value;
         }
         return "%s has %s %s"
                 .formatted(field.path(), value, value.equals("1") ? "entry" : "entries");
+    }
+
+    private static String factOfTable(RowsRead.Place place, Aspect aspect, String value) {
+        String kind = place.kind().equals(RowChange.ADDED) ? "new" : place.kind();
+        if (aspect == Aspect.LENGTH) {
+            return "the table %s has %s %s %s"
+                    .formatted(place.table(), value, kind, value.equals("1") ? "row" : "rows");
+        }
+        if (place.column().isEmpty()) {
+            return "the list of %s rows of %s is %s".formatted(kind, place.table(), value);
+        }
+        String column = place.table() + "." + place.column();
+        return switch (place.kind()) {
+            case RowChange.ADDED -> column + " is " + value;
+            case RowChange.CHANGED -> "the change of " + column + " is " + value;
+            default -> column + " of the removed rows is " + value;
+        };
     }
 
     /// The most entries that any list at this field has in the serial results.

@@ -40,6 +40,7 @@ final class KeyHistoryReader {
     private final SerialCheck check;
     private final History history;
     private final SharedTrees trees;
+    private final EpisodeRows rows;
     private final Map<String, String> routesByRead;
     private final Map<String, List<Operation>> operationsByKey;
 
@@ -48,7 +49,8 @@ final class KeyHistoryReader {
 
     private final Map<String, Draft> drafts = new LinkedHashMap<>();
 
-    KeyHistoryReader(SerialCheck check, History history, SharedTrees trees) {
+    KeyHistoryReader(SerialCheck check, History history, SharedTrees trees, EpisodeRows rows) {
+        this.rows = rows;
         this.check = check;
         this.history = history;
         this.trees = trees;
@@ -154,7 +156,8 @@ final class KeyHistoryReader {
                 if (startsDue.contains(operation.f())) {
                     addStart(operation);
                 } else if (!check.reads().contains(operation.f())
-                        && !routesByRead.containsKey(operation.f())) {
+                        && !routesByRead.containsKey(operation.f())
+                        && !EpisodeRows.isRead(operation)) {
                     addRoundBeforeRetry(reads);
                     requests.add(sent(operation, episode.key()));
                 } else if (!isRecoveryProbe
@@ -203,7 +206,7 @@ final class KeyHistoryReader {
                             read.f(),
                             "the read %s has further pages: add  pages: %s  to it"
                                     .formatted(read.f(), nextPage));
-                } else if (answer(read) != Answer.NONE) {
+                } else if (answer(read) != Answer.NONE && !EpisodeRows.isRead(read)) {
                     problems.remove(read.f());
                     if (read.outcome() == Outcome.OK
                             && read.result() instanceof Result.Value(Object value)
@@ -222,8 +225,8 @@ final class KeyHistoryReader {
         }
 
         private void putEffects(Map<String, JsonNode> results) {
-            effects.forEach((route, rows) ->
-                    results.put(SerialCheck.OUTSIDE + "/" + route, rows.deepCopy()));
+            effects.forEach((route, list) ->
+                    results.put(SerialCheck.OUTSIDE + "/" + route, list.deepCopy()));
         }
 
         /// A stub returns all effects of the run. Those since its last read belong to this episode, unless they name an earlier key.
@@ -259,6 +262,7 @@ final class KeyHistoryReader {
         }
 
         KeyHistory finished() {
+            addFlaw(rows.flawOf(first.key()));
             if (!rounds.isEmpty()) {
                 putEffects(rounds.getLast().results());
             }

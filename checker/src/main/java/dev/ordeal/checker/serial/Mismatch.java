@@ -113,10 +113,18 @@ final class Mismatch {
     /// A long value, such as a URL, often only contains a short one.
     private Comparator<Field> mostTellingFirst() {
         State serial = references.after(pair.shown().getFirst());
-        return Field.OUTER_FIRST
+        return Comparator.comparingInt(Mismatch::distanceFromUser)
+                .thenComparing(Field.OUTER_FIRST)
                 .thenComparingInt(field -> String.join("", serial.at(field)).length())
                 .thenComparingInt(field -> field.path().length())
                 .thenComparing(Field::path);
+    }
+
+    /// What a read shows comes first, so that comparing rows too changes no id. The rows of the key say more than those that all share.
+    private static int distanceFromUser(Field field) {
+        return RowsRead.Place.of(field.path())
+                .map(place -> place.kind().equals(RowChange.CHANGED) ? 2 : 1)
+                .orElse(0);
     }
 
     private NavigableSet<Field> differences(State serial) {

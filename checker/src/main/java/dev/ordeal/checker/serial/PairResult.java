@@ -50,6 +50,22 @@ public record PairResult(
                 List.of(), varying);
     }
 
+    /// The same with another doubt, and with further fields that were not compared.
+    PairResult with(String otherDoubt, List<String> moreNoise) {
+        return new PairResult(
+                pair,
+                keys,
+                matched,
+                missed,
+                anomalies,
+                otherDoubt,
+                Stream.concat(noise.stream(), moreNoise.stream()).distinct().toList(),
+                late,
+                notes,
+                accepted,
+                varying);
+    }
+
     public boolean hasPassed() {
         return doubt.isEmpty() && anomalies.isEmpty() && !matched.isEmpty();
     }

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// @param waits whether work may be late, because the description has no `settle`
 /// @param ignored the fields that are never compared
 /// @param accepted by the name of a pair, with or without its [Variant], the fields in which it may differ
+/// @param rows null unless the rows of the database are compared
 @Internal
 public record SerialCheck(
         List<Request> requests,
@@ -41,7 +42,8 @@ public record SerialCheck(
         boolean hasLogins,
         boolean waits,
         List<String> ignored,
-        Map<String, List<String>> accepted) {
+        Map<String, List<String>> accepted,
+        @Nullable Rows rows) {
     public static final String NAME = "serial";
 
     /// In the argument of a request, the one step of its flow to send, from 1.
@@ -80,6 +82,12 @@ public record SerialCheck(
         requests = List.copyOf(requests);
         accepted = Collections.unmodifiableMap(new TreeMap<>(accepted));
     }
+
+    /// How the rows of the database are compared.
+    ///
+    /// @param compared the tables that count even if they look like logs, or change by themselves
+    @Internal
+    public record Rows(List<String> compared) {}
 
     /// An operation, or one step of it.
     ///

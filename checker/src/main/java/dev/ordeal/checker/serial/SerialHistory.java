@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 /// The serial episodes of a history, and what they show. The check makes its verdict of this, and a search its next plans.
 public final class SerialHistory {
     private final SerialCheck check;
+    private final EpisodeRows rows;
+    private final QuietTables quiet;
     private final List<KeyHistory> episodes;
     private final Set<String> keys;
     private final SharedTrees trees = new SharedTrees();
@@ -32,9 +34,18 @@ public final class SerialHistory {
 
     public SerialHistory(SerialCheck check, History history) {
         this.check = check;
-        episodes = new KeyHistoryReader(check, history, trees).read();
+        rows = new EpisodeRows(history);
+        episodes = new KeyHistoryReader(check, history, trees, rows).read();
         keys = episodes.stream().map(KeyHistory::key).collect(Collectors.toSet());
         references = grouped(Set.of(Purpose.REFERENCE), KeyHistory::actors);
+        rows.discountRepairs(episodes);
+        quiet =
+                new QuietTables(
+                        rows,
+                        episodes,
+                        references.values(),
+                        check.rows() == null ? List.of() : check.rows().compared());
+        episodes.forEach(episode -> rows.addTo(episode, quiet, trees));
     }
 
     private <K> Map<K, List<KeyHistory>> grouped(
@@ -48,11 +59,12 @@ public final class SerialHistory {
 
     public List<PairResult> results() {
         return grouped(Set.of(Purpose.RACE, Purpose.RETRY), Pair::of).entrySet().stream()
-                .map(pair -> result(pair.getKey(), pair.getValue()))
+                .map(pair ->
+                        quiet.judge(ignored -> result(pair.getKey(), pair.getValue(), ignored)))
                 .toList();
     }
 
-    private PairResult result(Pair pair, List<KeyHistory> tested) {
+    private PairResult result(Pair pair, List<KeyHistory> tested, List<String> alsoIgnored) {
         Map<List<Actor>, List<KeyHistory>> serial = referencesOf(pair.sequences());
         Optional<String> unusable = References.whyUnusable(serial);
         if (unusable.isPresent()) {
@@ -68,7 +80,9 @@ public final class SerialHistory {
                         .toList();
         References learned =
                 new References(
-                        serial, reader(serial, tested), episode -> episode.rounds().getLast());
+                        serial,
+                        reader(serial, tested, alsoIgnored),
+                        episode -> episode.rounds().getLast());
         return new PairJudge(check, pair, learned, controls).judge(tested);
     }
 
@@ -79,12 +93,15 @@ public final class SerialHistory {
         return selected;
     }
 
-    private StateReader reader(Map<List<Actor>, List<KeyHistory>> serial, List<KeyHistory> tested) {
+    private StateReader reader(
+            Map<List<Actor>, List<KeyHistory>> serial,
+            List<KeyHistory> tested,
+            List<String> alsoIgnored) {
         return new StateReader(
                 Stream.concat(serial.values().stream().flatMap(List::stream), tested.stream())
                         .toList(),
                 keys,
-                check.ignored(),
+                Stream.concat(check.ignored().stream(), alsoIgnored.stream()).toList(),
                 trees);
     }
 
@@ -101,7 +118,7 @@ public final class SerialHistory {
                             pair,
                             new References(
                                     serial,
-                                    reader(serial, List.of()),
+                                    reader(serial, List.of(), List.of()),
                                     episode -> episode.rounds().getLast()));
                 });
     }
@@ -119,7 +136,7 @@ public final class SerialHistory {
         if (doubt.isPresent()) {
             return new Effect(List.of(), false, doubt.get());
         }
-        StateReader reader = reader(serial, List.of());
+        StateReader reader = reader(serial, List.of(), List.of());
         References late = new References(serial, reader, each -> each.rounds().getLast());
         References early = new References(serial, reader, each -> each.finalRounds().getFirst());
         Set<Field> changed = late.after(with).differences(late.after(without));
@@ -129,6 +146,21 @@ public final class SerialHistory {
                         .anyMatch(field ->
                                 !early.after(with).at(field).equals(late.after(with).at(field))),
                 changed.isEmpty() ? late.doubt().or(late::randomRead).orElse("") : "");
+    }
+
+    /// The tables to which the last request of the reference with this key adds rows.
+    public List<String> tablesGrownBy(String key) {
+        return withKey(key)
+                .filter(episode -> !episode.requests().isEmpty())
+                .flatMap(with ->
+                        references
+                                .getOrDefault(
+                                        with.actors().subList(0, with.actors().size() - 1),
+                                        List.of())
+                                .stream()
+                                .findFirst()
+                                .map(without -> rows.grownTables(with, without)))
+                .orElse(List.of());
     }
 
     private static Optional<String> whyNotDone(KeyHistory episode) {

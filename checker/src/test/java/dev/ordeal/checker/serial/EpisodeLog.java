@@ -31,9 +31,13 @@ final class EpisodeLog {
     }
 
     /// A check without exceptions, which waits for no late work.
-    static SerialCheck check(List<SerialCheck.Request> requests, List<String> reads) {
+    static SerialCheck check(
+            List<SerialCheck.Request> requests,
+            List<String> reads,
+            SerialCheck.@Nullable Rows rows) {
         return new SerialCheck(
-                requests, List.of(), reads, List.of(), false, false, false, List.of(), Map.of());
+                requests, List.of(), reads, List.of(), false, false, false, List.of(), Map.of(),
+                rows);
     }
 
     /// Begins an episode on a fresh key.

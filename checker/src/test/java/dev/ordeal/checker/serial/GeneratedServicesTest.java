@@ -46,7 +46,8 @@ final class GeneratedServicesTest {
                     false,
                     true,
                     List.of(),
-                    Map.of());
+                    Map.of(),
+                    null);
 
     @Test
     void noCorrectServiceIsAccusedAndNearlyAllPass() {

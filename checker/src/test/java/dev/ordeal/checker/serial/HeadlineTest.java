@@ -54,7 +54,8 @@ final class HeadlineTest {
                         List.of(
                                 new Request("a", 0, Request.Kind.CHANGE),
                                 new Request("b", 0, kindOfB)),
-                        List.of("item"));
+                        List.of("item"),
+                        null);
         return new SerialHistory(check, log.history())
                 .results().getFirst().anomalies().stream().findFirst();
     }

@@ -121,7 +121,8 @@ final class SerialCheckTest {
                 false,
                 waits,
                 ignored,
-                accepted);
+                accepted,
+                null);
     }
 
     private Finding judge(Runnable test) {

@@ -85,9 +85,14 @@ public final class FindingScript {
         if (found.isRace) {
             addRace(preparing, reads);
         } else {
+            List<TableQuery> queries = beginQueries();
             Stream.concat(preparing.stream(), found.culprits.stream()).forEach(this::addShown);
             addPause();
             reads.forEach(this::addShown);
+            queries.forEach(query ->
+                    commands.lines.add(
+                            "printf '%s\\n' "
+                                    + labelled(new Word(), query.path(), query.difference())));
         }
         return withPreamble(commands.lines);
     }
@@ -164,6 +169,27 @@ public final class FindingScript {
                         : "show last " + Word.of(operation.f()));
     }
 
+    /// Adds the commands that note the state of the damaged tables.
+    private List<TableQuery> beginQueries() {
+        List<TableQuery> queries =
+                Stream.ofNullable(found.anomaly)
+                        .flatMap(anomaly -> anomaly.rows().stream())
+                        .filter(row -> fields().anyMatch(row.field()::equals))
+                        .flatMap(row ->
+                                TableQuery.of(row, templates.sqlClient().contains("psql"), commands)
+                                        .stream())
+                        .toList();
+        for (TableQuery query : queries) {
+            commands.placeholders.inputs.putIfAbsent("SQL", "");
+            commands.lines.add(query.before());
+        }
+        return queries;
+    }
+
+    private static Word labelled(Word word, String label, String command) {
+        return word.text(Secrets.KNOWN.masked(label) + ": ").expansion("$(" + command + ")");
+    }
+
     private void addPause() {
         String seconds =
                 BigDecimal.valueOf(templates.settleMillis(), 3)
@@ -179,6 +205,7 @@ public final class FindingScript {
         commands.comment(
                 "One attempt. $1 is ab or ba for one request after the other, or else the seconds by which b starts after a.");
         commands.lines.add("attempt() {");
+        List<TableQuery> queries = beginQueries();
         preparing.forEach(operation -> add(operation, "last"));
         List<String> answers = new ArrayList<>();
         for (String name : List.of("a", "b")) {
@@ -194,6 +221,10 @@ public final class FindingScript {
         Word result =
                 new Word().expansion(answers.getFirst()).text(" and ").expansion(answers.getLast());
         List<String> compared = new ArrayList<>();
+        for (TableQuery query : queries) {
+            labelled(result.text("; "), query.path(), query.difference());
+            compared.add(query.path());
+        }
         for (Operation read : reads) {
             String response = commands.newFile("read");
             add(read, response);

@@ -42,6 +42,11 @@ literal() { printf "'%s'" "$(case $SQL in *psql*) cat ;; *) sed 's/\\/\\\\/g' ;;
 
 sql() { (cd "$here" && $SQL "$1"); }
 
+growth() { cat "$1" - | awk 'NR == 1 { before = $1 } END { printf "%+g\n", $1 - before }'; }
+
+# The lines that the file $1 lacks, and those that only it has.
+changes() { sort | diff "$1" - | sed -n "s/${n:-^$}/N/g; s/^> /+/p; s/^< /-/p" | sort | tr '\000-\037' ' '; }
+
 # The values at the path $2 of a response, or the lengths of the lists there. Entries of other attempts are left out.
 field() {
   case $(status "$1") in 2??) ;; *) echo "HTTP $(status "$1")"; return ;; esac

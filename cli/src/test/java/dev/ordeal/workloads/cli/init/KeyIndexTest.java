@@ -51,7 +51,7 @@ final class KeyIndexTest {
                     entry("operations", "operations.md operations.md#for-the-built-in-workloads"),
                     entry("outside", "outside.md outside.md#routes"),
                     entry("secrets", "requests.md#secrets"),
-                    entry("serial", "serial.md serial.md#exceptions"),
+                    entry("serial", "serial.md serial.md#exceptions serial.md#rows-as-the-read"),
                     entry("services", "nodes.md#services " + GENERAL_SECTIONS),
                     entry("settle", "checks-without-code.md#late-work"),
                     entry(

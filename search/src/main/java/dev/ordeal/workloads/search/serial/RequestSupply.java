@@ -27,6 +27,7 @@ final class RequestSupply {
     static final long PACED_NANOS = 61_000_000_000L;
 
     final SerialCheck check;
+    final RowReads rows;
     private final DescribedWorkload workload;
     private final long seed;
     private final List<String> operations;
@@ -54,6 +55,7 @@ final class RequestSupply {
     RequestSupply(RunSpec spec) {
         check = spec.finalChecks().serialCheck().orElseThrow();
         workload = (DescribedWorkload) spec.workload();
+        rows = new RowReads(check);
         seed = spec.seed();
         operations =
                 check.requests().stream().map(SerialCheck.Request::operation).distinct().toList();

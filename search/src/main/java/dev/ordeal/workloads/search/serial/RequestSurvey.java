@@ -92,6 +92,7 @@ final class RequestSurvey {
                 harmless.add(request);
             }
         }
+        supply.rows.learn(samples.values().stream().map(Sample::grownTables).toList());
         samples.forEach((request, sample) -> {
             if (sample.trace().holds().isEmpty()) {
                 unpaired.put(

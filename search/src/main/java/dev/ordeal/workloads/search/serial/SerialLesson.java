@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.search.serial;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.checker.serial.PairResult;
@@ -37,7 +39,11 @@ public record SerialLesson(
             new SerialLesson("the try has no result", List.of(), Map.of(), Map.of(), false);
 
     /// What a request does when it runs alone.
-    record Sample(SerialHistory.Effect effect, StrikePoints trace) implements Serializable {}
+    record Sample(
+            SerialHistory.Effect effect,
+            StrikePoints trace,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> grownTables)
+            implements Serializable {}
 
     /// Empty unless the plan has serial episodes.
     public static Optional<SerialLesson> of(Scenario plan, Outcome outcome) {
@@ -53,7 +59,12 @@ public record SerialLesson(
                             outcome.history());
             traces(plan, outcome)
                     .forEach((key, trace) ->
-                            samples.put(key, new Sample(history.effectOf(key), trace)));
+                            samples.put(
+                                    key,
+                                    new Sample(
+                                            history.effectOf(key),
+                                            trace,
+                                            history.tablesGrownBy(key))));
             for (Episode episode : plan.plan().episodes()) {
                 history.successesBeforeRefusal(episode.key())
                         .ifPresent(count -> successes.put(episode.key(), count));

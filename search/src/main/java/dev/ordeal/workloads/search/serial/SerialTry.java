@@ -250,7 +250,9 @@ final class SerialTry {
     }
 
     private List<Request> allReads() {
-        return Stream.concat(supply.reads().stream(), supply.stubReads().stream()).toList();
+        return Stream.of(supply.reads(), supply.stubReads(), supply.rows.reads())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /// The last reference comes first, and takes the effects that have reached the stubs meanwhile. If there are any, it differs from its

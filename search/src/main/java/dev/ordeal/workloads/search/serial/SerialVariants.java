@@ -89,6 +89,7 @@ public final class SerialVariants {
             }
         }
         RequestSupply supply = new RequestSupply(stored.spec());
+        supply.rows.learnFrom(stored.plan().episodes().getFirst());
         // The search had met a rate limit.
         if (stored.plan().episodes().getFirst().pauseNanos() == RequestSupply.PACED_NANOS) {
             supply.slowDown();

@@ -110,7 +110,8 @@ public final class ModelService {
         SerialLesson.Sample sample =
                 new SerialLesson.Sample(
                         new SerialHistory.Effect(List.of("item"), false, ""),
-                        new StrikePoints(holds, holds.subList(0, 1), true, 1));
+                        new StrikePoints(holds, holds.subList(0, 1), true, 1),
+                        List.of());
         return new SerialLesson(
                 "",
                 List.of(),
