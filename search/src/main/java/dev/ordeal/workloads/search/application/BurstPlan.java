@@ -122,6 +122,7 @@ public final class BurstPlan {
     /// Cuts a primary off from all but its callers until a standby has taken over, while clients go on writing.
     public void addCutFromPeers(Fault partition, Primary primary) {
         Predicate<Operation> writes = operation -> primary.operations().contains(operation.f());
+        nowNanos += EpisodeDesigns.BEFORE_FAILOVER_NANOS;
         nowNanos = burst(nowNanos, LATER_BURST, operationNanos, writes, "") + SECOND;
         Strike strike = strike(nowNanos, EpisodeDesigns.failoverNanos(scale), partition);
         strikes.add(

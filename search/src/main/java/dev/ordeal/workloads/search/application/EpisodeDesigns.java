@@ -34,6 +34,9 @@ public final class EpisodeDesigns {
     /// The usual failover times are 10 to 60 s.
     private static final long MIN_FAILOVER_NANOS = 90 * SECOND;
 
+    /// For a standby that has just started to copy the data. A failover before that would lose the setup, and not only the latest writes.
+    static final long BEFORE_FAILOVER_NANOS = 30 * SECOND;
+
     /// For a former primary to notice its successor, and to drop what it had accepted alone.
     static final long AFTER_FAILOVER_NANOS = 20 * SECOND;
 
@@ -224,7 +227,12 @@ public final class EpisodeDesigns {
         List<Request> before =
                 strike.primary() == null
                         ? prepared.before()
-                        : List.of(request(0, experiment.second(), prepared.key(), 0));
+                        : List.of(
+                                request(
+                                        0,
+                                        experiment.second(),
+                                        prepared.key(),
+                                        BEFORE_FAILOVER_NANOS));
         int count = requests;
         return prepared.withBefore(before)
                 .withDisruption(new Disruption(strike, 0, false))
