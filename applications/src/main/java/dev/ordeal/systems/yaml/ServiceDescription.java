@@ -21,12 +21,15 @@ record ServiceDescription(
         Readiness ready,
         List<String> after) {
     /// `web:8000`, as other services would call it.
-    String clientAddress() {
+    ///
+    /// @param known its name in a compose project; empty if only this description tells it
+    String clientAddress(String known) {
+        String host = known.isEmpty() ? name : known;
         return ports.stream()
                 .filter(port -> port.name().equals(TestedSystem.CLIENT))
                 .findFirst()
-                .map(port -> (name.isEmpty() ? "n1" : name) + ":" + port.number())
-                .orElse(name);
+                .map(port -> (host.isEmpty() ? "n1" : host) + ":" + port.number())
+                .orElse(host);
     }
 
     /// @param nodes the number of nodes, if they are numbered

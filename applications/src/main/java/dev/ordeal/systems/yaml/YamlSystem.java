@@ -428,7 +428,7 @@ class YamlSystem extends DescribedSystem
                                 .filter(service -> service.name().equals(name))
                                 .findFirst()
                                 .orElse(called)
-                                .clientAddress(),
+                                .clientAddress(name),
                 description.database == null ? "" : description.database.clientCommand());
     }
 

@@ -16,8 +16,8 @@ import java.util.Optional;
 /// @param member the name of the wrong field within an element; empty if the length is wrong
 record DamagedList(String owner, List<JsonNode> elements, String member) {
     private static final int MAX_ROWS = 20;
-    private static final int MAX_MEMBERS = 8;
-    private static final int MAX_VALUE = 60;
+    private static final int MAX_MEMBERS = 4;
+    private static final int MAX_VALUE = 24;
 
     /// Empty unless the field is a list or inside one, and one such list stands out.
     ///

@@ -108,7 +108,12 @@ public final class Secrets {
             Stream.of(
                             "://[^\\s:/@\"]*:([^\\s/\"]+)@",
                             "(?i)\\b(?:http|ws)s?://([^\\s:/@\"]{8,})(?::|:\\*{3})?@",
-                            "(?i)(?:" + PASSWORD + ")(?:" + ASSIGNED + "|: | ')" + VALUE,
+                            "(?i)(?:"
+                                    + PASSWORD
+                                    + ")(?:[12]|_?confirm(?:ation)?)?(?:"
+                                    + ASSIGNED
+                                    + "|: | ')"
+                                    + VALUE,
                             "(?i)(?:identified by '|(?:requirepass|masterauth|--password) +(?:\\$\\d+ +)?|authorization: \\w+ )"
                                     + VALUE,
                             "^AUTH (.+)",

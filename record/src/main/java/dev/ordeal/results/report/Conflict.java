@@ -55,7 +55,10 @@ record Conflict(ServiceCall read, ServiceCall write, List<Cell> seen, List<Cell>
         }
         boolean isOtherRow =
                 row.stream()
-                        .filter(cell -> !Mentions.hasWord(read.text(), cell.value()))
+                        .filter(cell ->
+                                !Mentions.hasWord(
+                                        query[query.length - 1] + " " + response(read),
+                                        cell.value()))
                         .anyMatch(cell ->
                                 got.cellOf(write.table(), cell.column()).isPresent()
                                         || asked.stream()
@@ -66,15 +69,20 @@ record Conflict(ServiceCall read, ServiceCall write, List<Cell> seen, List<Cell>
                 : Optional.of(new Conflict(read, write, seen, written));
     }
 
+    /// With its UUIDs shortened like those of a brief request.
+    private static String response(ServiceCall read) {
+        return read.decoded().map(exchange -> exchange.briefResponse(Integer.MAX_VALUE)).orElse("");
+    }
+
     /// Of the rows that a read has returned, the first one with the values of a condition; all if none has them.
     private static RowValues rowOf(ServiceCall read, List<Cell> condition) {
         return RowValues.ofResponse(
-                Stream.of(read.response().split("; (?=\\w+=)", -1))
+                Stream.of(response(read).split("; (?=\\w+=)", -1))
                         .filter(row ->
                                 condition.stream()
                                         .allMatch(cell -> Mentions.hasWord(row, cell.value())))
                         .findFirst()
-                        .orElse(read.response()));
+                        .orElse(response(read)));
     }
 
     /// The read has asked for values that the row gets.

@@ -38,6 +38,11 @@ final class Conflicts {
         if (lanes.size() == 2 && (run.isRace() || !marked.isEmpty())) {
             add(lanes.getFirst(), lanes.getLast());
             add(lanes.getLast(), lanes.getFirst());
+            // Two requests that miss each other in the same way need no further explanation.
+            if (nearest().stream()
+                    .allMatch(conflict -> conflict.hasColumns() && isMirrored(conflict))) {
+                all.retainAll(nearest());
+            }
         }
     }
 
@@ -155,13 +160,7 @@ final class Conflicts {
     List<String> sentences() {
         List<String> sentences = new ArrayList<>();
         for (Conflict conflict : Stream.concat(nearest().stream(), all.stream()).toList()) {
-            boolean isMirrored =
-                    all.stream()
-                            .anyMatch(other ->
-                                    !laneOf(other.read()).equals(laneOf(conflict.read()))
-                                            && other.readInWords().equals(conflict.readInWords())
-                                            && other.writeInWords()
-                                                    .equals(conflict.writeInWords()));
+            boolean isMirrored = isMirrored(conflict);
             sentences.add(
                     "%s %s before the %s by %s took effect."
                             .formatted(
@@ -171,6 +170,14 @@ final class Conflicts {
                                     isMirrored ? "the other" : nameOf(conflict.write())));
         }
         return sentences.stream().distinct().toList();
+    }
+
+    private boolean isMirrored(Conflict conflict) {
+        return all.stream()
+                .anyMatch(other ->
+                        !laneOf(other.read()).equals(laneOf(conflict.read()))
+                                && other.readInWords().equals(conflict.readInWords())
+                                && other.writeInWords().equals(conflict.writeInWords()));
     }
 
     /// The call through which the damage came, as far as the conflicts tell: `UPDATE stock_level`.

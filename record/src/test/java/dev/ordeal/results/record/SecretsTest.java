@@ -38,6 +38,7 @@ final class SecretsTest {
                     """
                     postgres://box:box@db/box                | postgres://box:***@db/box
                     user=box password=box dbname=box         | user=box password=*** dbname=box
+                    user=box&password2=box                   | user=box&password2=***
                     {"password": "two words", "seat": 1}     | {"password": "***", "seat": 1}
                     {\\"password\\":\\"box\\",\\"seat\\":1}  | {\\"password\\":\\"***\\",\\"seat\\":1}
                     create user box password 'box'           | create user box password '***'

@@ -144,6 +144,20 @@ final class RequestLanesTest {
     }
 
     @Test
+    void aRowIsRecognizedByItsUuid() throws IOException {
+        String where = " WHERE id = 'fc4a1d2e-7644-4bf2-8151-e7852799fbf3'";
+        TracedRun run = new TracedRun(1, 2).withFault("hold message", 17, 45);
+        run.query(12, 14, "web", 1, "SELECT event" + where, "sold=0");
+        run.heldQuery(17, 46, 1, "UPDATE event SET sold = 1" + where, "UPDATE 1");
+        run.query(22, 24, "web", 2, "SELECT event" + where, "sold=0");
+        run.query(26, 30, "web", 2, "UPDATE event SET sold = 1" + where, "UPDATE 1");
+
+        assertThat(lanes(run).conflicts.sentences())
+                .containsExactly(
+                        "Each request read `event` with `sold = 0` before the write of `sold = 1` by the other took effect.");
+    }
+
+    @Test
     void aReadAfterTheOtherWriteIsNoConflict() throws IOException {
         TracedRun run = new TracedRun(1, 2).withFault("hold message", 17, 45);
         run.heldQuery(17, 46, 1, "UPDATE event SET sold = 3 WHERE id = 7", "UPDATE 1");
