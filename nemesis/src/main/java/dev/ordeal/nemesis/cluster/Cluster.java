@@ -101,6 +101,12 @@ public interface Cluster extends AutoCloseable {
         return 0;
     }
 
+    /// How often a database has answered with a deadlock or a serialization failure so far; 0 unless it is [exact][#isExact].
+    @Internal
+    default long abortedTransactions() {
+        return 0;
+    }
+
     /// Holds the node that reaches a trigger, until the injections that `onReached` begins are in force.
     ///
     /// @param fromNanos earlier events do not count

@@ -519,6 +519,11 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
+    public long abortedTransactions() {
+        return isExact ? host.supervisor().orElseThrow().abortedTransactions() : 0;
+    }
+
+    @Override
     public void beginLoad() {
         if (isExact) {
             host.supervisor().orElseThrow().endStart();

@@ -21,6 +21,9 @@ public interface Supervisor {
     /// The system calls of all programs so far.
     long systemCalls();
 
+    /// The deadlocks and serialization failures in all decoded responses so far.
+    long abortedTransactions();
+
     /// Stops the node that reaches a trigger, until it is [released][#release].
     ///
     /// @param fromNanos earlier events do not count

@@ -66,6 +66,11 @@ final class LinuxSupervisor implements Supervisor {
     }
 
     @Override
+    public long abortedTransactions() {
+        return VirtualHost.simulation().world.net.traffic.abortedTransactions();
+    }
+
+    @Override
     public void endLoad() {
         VirtualHost.simulation().world.events.syscalls.endLoad();
     }

@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.protocol;
 
+import java.util.regex.Pattern;
+
 /// What a decoder found. A response belongs to the oldest request of its connection that has its id and no response yet. Protocols that
 /// answer in order use the id 0 throughout.
 public sealed interface Decoded {
@@ -40,12 +42,21 @@ public sealed interface Decoded {
         /// Stands for a text that the decoder could not read.
         public static final String NOT_DECODED = "(not decoded)";
 
+        /// The codes of PostgreSQL, of MySQL and MariaDB, and the words of MongoDB.
+        private static final Pattern ABORT =
+                Pattern.compile("ERROR (40001|40P01|1213|1020):|Write ?[Cc]onflict");
+
         public Response {
             text = Texts.cut(text, Texts.MAX_TEXT);
         }
 
         public Response(String text, boolean failed) {
             this(text, failed, 0);
+        }
+
+        /// Whether it is a deadlock or a serialization failure, after which the client is to repeat its transaction.
+        public boolean abortsTransaction() {
+            return failed && ABORT.matcher(text).find();
         }
     }
 

@@ -218,6 +218,7 @@ final class Conversation {
     }
 
     private void answer(Exchange exchange, Decoded.Response response) {
+        traffic.count(response);
         exchange.response = response;
         exchange.answered = responses.lastWrite;
         responses.unread.add(new Unread(exchange, responses.written));

@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.world;
 
+import dev.ordeal.virtual.protocol.Decoded;
 import dev.ordeal.virtual.protocol.DecoderMemory;
 import java.io.IOException;
 import java.io.Writer;
@@ -27,6 +28,7 @@ public final class Traffic {
     private final Set<EncryptedLink> encrypted = new LinkedHashSet<>();
     private boolean recording;
     private boolean isUnwanted;
+    private long abortedTransactions;
 
     Traffic(Scheduler scheduler) {
         this.scheduler = scheduler;
@@ -76,6 +78,15 @@ public final class Traffic {
         if (recording) {
             exchanges.add(exchange);
         }
+    }
+
+    void count(Decoded.Response response) {
+        abortedTransactions += response.abortsTransaction() ? 1 : 0;
+    }
+
+    /// How many decoded responses have reported a deadlock or a serialization failure.
+    public long abortedTransactions() {
+        return abortedTransactions;
     }
 
     void keepCredential(String value) {
