@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param recoveryNanos when its requests had ended and its fault was lifted
 /// @param afterNanos when the system had recovered
 /// @param readsNanos when its reads were due
+/// @param hadAbort whether a database aborted a transaction meanwhile, after a deadlock or a serialization failure. Only races note that
 @Internal
 public record EpisodeRecord(
         int number,
@@ -35,7 +36,8 @@ public record EpisodeRecord(
         long recoveryNanos,
         long afterNanos,
         long readsNanos,
-        long endNanos) {
+        long endNanos,
+        boolean hadAbort) {
     public static final String EVENT = "episode";
 
     public enum Ending {
@@ -62,6 +64,9 @@ public record EpisodeRecord(
         fields.put("recovery", recoveryNanos);
         fields.put("after", afterNanos);
         fields.put("reads", readsNanos);
+        if (hadAbort) {
+            fields.put("abort", true);
+        }
         return new NemesisEvent.Foreign(endNanos, EVENT, fields);
     }
 
@@ -92,7 +97,8 @@ public record EpisodeRecord(
                 number(fields.get("recovery")),
                 number(fields.get("after")),
                 number(fields.get("reads")),
-                event.timeNanos());
+                event.timeNanos(),
+                Boolean.TRUE.equals(fields.get("abort")));
     }
 
     private static long number(@Nullable Object field) {

@@ -71,6 +71,9 @@ public final class DescribedClient implements ReportingClient {
         DescribedOperation described = described(operation.f());
         Invocation invocation =
                 new Invocation(operation, new Variables(operation), timeout, deadline, log);
+        if (described.drawsUuid()) {
+            invocation.variables.addUuid(operation);
+        }
         Completion completion =
                 described.isBuiltIn() && operation.f().equals(Operation.CAS)
                         ? compareAndSet(invocation)

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.declared.RequestTemplates;
+import dev.ordeal.checker.serial.SerialKeys;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.OwnLoad;
@@ -30,6 +31,7 @@ public final class Variables {
     public static final String CLIENT = "client";
     public static final String EXPECTED = "expected";
     public static final String VERSION = "version";
+    public static final String UUID = "uuid";
 
     static final ObjectMapper JSON =
             JsonMapper.builder()
@@ -56,6 +58,13 @@ public final class Variables {
         }
         ofOperation = Set.copyOf(values.keySet());
         areOfSetup = operation.f().equals(TestedSystem.SETUP);
+    }
+
+    void addUuid(Operation operation) {
+        values.put(
+                UUID,
+                SerialKeys.uuid(
+                        operation.f(), String.valueOf(operation.key()), values.get(OwnLoad.VALUE)));
     }
 
     boolean areOfSetup() {

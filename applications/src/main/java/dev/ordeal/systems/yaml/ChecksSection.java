@@ -4,6 +4,7 @@ import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.NoErrors;
 import dev.ordeal.checker.serial.SerialCheck;
+import dev.ordeal.nemesis.outside.OutsideServices;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.FinalChecks;
 import dev.ordeal.nemesis.system.OwnLoad;
@@ -32,11 +33,11 @@ final class ChecksSection {
     private final Section file;
     private final LoadDescription load;
 
-    /// @param routes those of the outside services
-    ChecksSection(Section file, Path here, LoadDescription load, Set<String> routes) {
+    ChecksSection(Section file, Path here, LoadDescription load, OutsideServices outside) {
+        Set<String> routes = outside.names();
         this.file = file;
         this.load = load;
-        serial = SerialSection.read(file, load, routes).orElse(null);
+        serial = SerialSection.read(file, load, outside.routes()).orElse(null);
         if (serial != null) {
             routes.forEach(route ->
                     stubReads.put(SerialCheck.readOfStub(route), new StubRead(route, false)));

@@ -139,7 +139,7 @@ final class Description {
 
         load = new LoadDescription(all, here, clientServices());
         logRules = all.section("log").map(Description::logRules).orElse(LogRules.USUAL);
-        checks = new ChecksSection(all, here, load, outside.names());
+        checks = new ChecksSection(all, here, load, outside);
         image =
                 all.section("docker")
                         .map(section -> DescribedImage.read(section, here))

@@ -208,8 +208,16 @@ final class Operations {
                 sessions.keyValues(name).forEach(kept -> variables.add(field + "_" + kept));
             }
         });
+        boolean offersUuid =
+                workloads.isEmpty()
+                        && !values.containsKey(Variables.UUID)
+                        && !sessions.hasValue(Variables.UUID);
+        if (offersUuid) {
+            variables.add(Variables.UUID);
+        }
         CallReader reader = sessions.reader(name, workloads, variables);
         Call call = reader.read(operation).orElse(null);
+        boolean drawsUuid = offersUuid && call != null && call.variables().contains(Variables.UUID);
         Call ifAbsent = null;
         if (!workloads.isEmpty()) {
             List.of("weight", "at", "values")
@@ -223,7 +231,7 @@ final class Operations {
                             ? cas(all, operation, call, reader)
                             : null;
         } else if (!name.equals(SETUP)) {
-            plan(operation, name, call, values);
+            plan(operation, name, call, values, drawsUuid);
         }
         String service = service(operation, call);
         operation.nothingElse();
@@ -243,7 +251,8 @@ final class Operations {
                 ifAbsent,
                 service,
                 !workloads.isEmpty(),
-                operation.has("result") || Flow.of(call).selectsResult());
+                operation.has("result") || Flow.of(call).selectsResult(),
+                drawsUuid);
     }
 
     /// Checks that a compare-and-set has its condition, and reads its `if_absent`.
@@ -272,7 +281,8 @@ final class Operations {
             Section operation,
             String name,
             @Nullable Call call,
-            Map<String, OwnLoad.Drawn> values) {
+            Map<String, OwnLoad.Drawn> values,
+            boolean drawsUuid) {
         Optional<At> at = operation.choice("at", At.class);
         if (sessions.isLogin(name)) {
             List.of("weight", "values", "service")
@@ -290,7 +300,9 @@ final class Operations {
         boolean takesValue =
                 call == null
                         ? weight > 0
-                        : call.variables().contains(OwnLoad.VALUE) || Flow.of(call).sendsTwice();
+                        : call.variables().contains(OwnLoad.VALUE)
+                                || Flow.of(call).sendsTwice()
+                                || drawsUuid;
         OwnLoad.Kind kind = new OwnLoad.Kind(name, weight, takesValue, values);
         at.ifPresent(when -> (when == At.START ? first : last).add(kind));
         if (weight > 0) {

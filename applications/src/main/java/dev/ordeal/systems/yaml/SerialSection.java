@@ -1,18 +1,21 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.RowsRead;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.checker.serial.SerialCheck.Request;
+import dev.ordeal.checker.serial.SerialKeys;
 import dev.ordeal.checker.serial.Variant;
+import dev.ordeal.nemesis.outside.StubRoute;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.systems.operations.Call;
 import dev.ordeal.systems.operations.Flow;
 import dev.ordeal.systems.operations.SqlCall;
+import dev.ordeal.systems.operations.Twice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,23 +28,37 @@ final class SerialSection {
     private final Operations operations;
     private final OwnLoad load;
     private final List<String> stubs;
+    private final boolean hasStubs;
     private final List<Request> requests = new ArrayList<>();
     private final Map<String, List<String>> accepted = new TreeMap<>();
     private List<String> ignored = List.of();
     private SerialCheck.@Nullable Rows rows;
 
-    private SerialSection(Operations operations, OwnLoad load, Set<String> routes) {
+    private SerialSection(Operations operations, OwnLoad load, List<StubRoute> routes) {
         this.operations = operations;
         this.load = load;
-        stubs = List.copyOf(routes);
+        hasStubs = !routes.isEmpty();
+        // A repeated read does no harm.
+        stubs =
+                routes.stream()
+                        .filter(route -> !List.of("GET", "HEAD").contains(route.method()))
+                        .map(StubRoute::name)
+                        .toList();
         names(load.load()).stream()
                 .filter(name -> !names(load.last()).contains(name))
+                .forEach(this::addRequests);
+        names(load.last()).stream()
+                .filter(name ->
+                        operations
+                                .call(name)
+                                .filter(call -> !(call instanceof SqlCall))
+                                .isPresent())
                 .forEach(this::addRequests);
     }
 
     /// @param routes those of the outside services
     static Optional<SerialCheck> read(
-            Section file, LoadDescription description, Set<String> routes) {
+            Section file, LoadDescription description, List<StubRoute> routes) {
         if (!file.isMap(KEY) && !file.flag(KEY).orElse(false)) {
             return Optional.empty();
         }
@@ -87,7 +104,14 @@ final class SerialSection {
         }
         List<Flow.Step> steps = Flow.of(call).steps();
         for (int i = 0; i < steps.size(); i++) {
-            requests.add(new Request(operation, steps.size() == 1 ? 0 : i + 1, kind(steps.get(i))));
+            Flow.Step step = steps.get(i);
+            boolean reads = names(load.last()).contains(operation);
+            requests.add(
+                    new Request(
+                            operation,
+                            steps.size() == 1 ? 0 : i + 1,
+                            reads ? Request.Kind.READ : kind(step),
+                            step.twice() != Twice.NEVER));
         }
     }
 
@@ -122,7 +146,8 @@ final class SerialSection {
         serial.section("accept")
                 .ifPresent(pairs -> pairs.keys().forEach(pair -> readAccepted(pairs, pair)));
         for (String operation : serial.oneOrMore("without")) {
-            if (!names(load.load()).contains(operation)) {
+            if (!names(load.load()).contains(operation)
+                    && !names(load.last()).contains(operation)) {
                 serial.problem(
                         "without",
                         "serial.without: the load has no operation \"%s\"; choose from %s"
@@ -147,11 +172,13 @@ final class SerialSection {
                                 && known.containsAll(List.of(both))
                                 && (variant.isEmpty() || both[0].equals(both[1]))
                         ? Optional.of(SerialCheck.pairName(both[0], both[1]) + variant)
-                        : known.stream()
-                                .map(SerialCheck::retryName)
+                        : Stream.concat(
+                                        Stream.of(SerialCheck.ALL_PAIRS),
+                                        known.stream().flatMap(SerialSection::namesOfTestsAlone))
                                 .filter(typed::equals)
                                 .findFirst();
-        List<String> fields = fields(pairs, typed, List.of(SerialCheck.ANSWERS));
+        List<String> fields =
+                fields(pairs, typed, List.of(SerialCheck.ANSWERS, SerialCheck.SERVER_ERRORS));
         pair.ifPresentOrElse(
                 name -> accepted.computeIfAbsent(name, first -> new ArrayList<>()).addAll(fields),
                 () ->
@@ -161,10 +188,15 @@ final class SerialSection {
                                         .formatted(typed, String.join(", ", known))));
     }
 
+    private static Stream<String> namesOfTestsAlone(String request) {
+        return Stream.of(Purpose.RETRY, Purpose.REPEAT, Purpose.WITH_JOB)
+                .map(purpose -> SerialCheck.testName(purpose, request, request, ""));
+    }
+
     /// @param others what may begin a field, apart from the reads
     private List<String> fields(Section section, String key, List<String> others) {
         List<String> reads = new ArrayList<>(names(load.last()));
-        if (!stubs.isEmpty()) {
+        if (hasStubs) {
             reads.add(SerialCheck.OUTSIDE);
         }
         if (rows != null) {
@@ -172,7 +204,7 @@ final class SerialSection {
         }
         List<String> fields = section.oneOrMore(key);
         for (String field : fields) {
-            String read = field.split("/", 2)[0];
+            String read = field.split("/", 2)[0].replace(SerialKeys.OF_SECOND_KEY, "");
             if (Stream.of(reads, others, List.of("*")).noneMatch(names -> names.contains(read))) {
                 section.problem(
                         key,

@@ -119,6 +119,11 @@ final class SessionReader {
         return keptBy(logins);
     }
 
+    /// Whether any operation keeps a value with this name, or the environment has one.
+    boolean hasValue(String name) {
+        return keptBy(keptByOperation.keySet()).contains(name) || environment.containsKey(name);
+    }
+
     boolean isLogin(String operation) {
         return logins.contains(operation);
     }

@@ -53,7 +53,8 @@ final class SerialSectionTest {
                 .containsExactly(
                         new Request("buy", 1, Request.Kind.READ),
                         new Request("buy", 2, Request.Kind.CHANGE),
-                        new Request("cancel", 0, Request.Kind.DELETE));
+                        new Request("cancel", 0, Request.Kind.DELETE),
+                        new Request("orders", 0, Request.Kind.READ));
     }
 
     @Test
@@ -69,7 +70,7 @@ final class SerialSectionTest {
                                 List.of("orders/*/seat"),
                                 "interrupted cancel",
                                 List.of("orders")));
-        assertThat(check.requests()).map(Request::name).containsExactly("cancel");
+        assertThat(check.requests()).map(Request::name).containsExactly("cancel", "orders");
     }
 
     @Test
@@ -79,6 +80,25 @@ final class SerialSectionTest {
                                 .orElseThrow()
                                 .accepted())
                 .containsOnlyKeys("buy#2 + buy#2 (at the limit)");
+    }
+
+    @Test
+    void oneLineAcceptsAllServerErrorsAndEachTestOfOneRequestHasALine() throws IOException {
+        assertThat(
+                        read("serial: {accept: {all: server errors, repeated cancel: orders, cancel + background job: orders@2/seat, cancel + orders: orders}}")
+                                .orElseThrow()
+                                .accepted())
+                .containsOnlyKeys(
+                        "all", "repeated cancel", "cancel + background job", "cancel + orders");
+    }
+
+    @Test
+    void aStubThatOnlyReadsIsNotCompared() throws IOException {
+        assertThat(
+                        read("serial: true\noutside: {pay.example: {rates: {http: GET /rates}, charges: {http: POST /charges}}}")
+                                .orElseThrow()
+                                .stubs())
+                .containsExactly("charges");
     }
 
     @ParameterizedTest

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// @param keys the episodes that show it
 /// @param fault that of the first of these episodes, in words
 /// @param operations the indexes of that episode's pair, and of the last read of the field
-/// @param headings of the columns: two serial results, and what happened
+/// @param headings of the columns: the serial results, and what happened
 /// @param rows the fields that differ
 /// @param contradiction null in the files of 0.3.0
 public record Anomaly(
@@ -61,7 +61,13 @@ public record Anomaly(
         DUPLICATE,
         BOTH_ACCEPTED,
         HALF_DONE,
-        WRONG_STATE;
+        WRONG_STATE,
+
+        /// A store has lost what it had acknowledged. The pair is the name of its crash.
+        LOST_DATA,
+
+        /// The data is right.
+        SERVER_ERROR;
 
         public String words() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -99,7 +105,12 @@ public record Anomaly(
     }
 
     public boolean damagesData() {
-        return !damagedField().equals(ANSWERS);
+        return !damagedField().equals(ANSWERS) && kind != Kind.SERVER_ERROR;
+    }
+
+    /// Whether many teams accept it, so that it must not end a search that could still find wrong data.
+    public boolean mayBeTolerated() {
+        return kind == Kind.LOST_DATA || kind == Kind.SERVER_ERROR;
     }
 
     /// A note on the wrong fields that another anomaly with its site lacks, if that one is reported in its place.
@@ -124,7 +135,8 @@ public record Anomaly(
 
     /// The experiment and the damage, of which the id of its bug is made.
     public FailureSite site() {
-        return new FailureSite(pairWithVariant(), kind.words(), damagedField(), "");
+        return new FailureSite(
+                pairWithVariant(), kind.words(), mayBeTolerated() ? "" : damagedField(), "");
     }
 
     /// Its sentence with all that tells it from other anomalies, for where no table follows.
@@ -148,12 +160,19 @@ public record Anomaly(
                         pair.contains(" + ") ? "in" : "after",
                         requests,
                         contradiction == null
-                                ? field + " is " + rows.getFirst().cells.getLast()
+                                ? damagedField()
+                                        + " is "
+                                        + rows.get(damagedField().equals(field) ? 0 : 1)
+                                                .cells
+                                                .getLast()
                                 : contradiction.words);
     }
 
-    /// The line under `serial` with which the user tolerates it.
+    /// The line with which the user tolerates it. It belongs under `serial`, unless a store has lost data.
     public String acceptingLine() {
+        if (kind == Kind.LOST_DATA) {
+            return "tolerates: {\"%s\": false}".formatted(pair);
+        }
         List<String> fields =
                 rows.stream().map(Row::field).distinct().map(Anomaly::inYaml).toList();
         return "accept: {%s: %s}"

@@ -153,21 +153,37 @@ final class EpisodeRows {
 
     /// Adds the tables to the results of all rounds of an episode.
     void addTo(KeyHistory episode, QuietTables quiet, SharedTrees trees) {
-        List<KeyHistory.Reads> rounds = episode.rounds();
+        List<KeyHistory.Reads> rounds = new ArrayList<>(episode.rounds());
+        KeyHistory.Reads afterLateRetry = episode.circumstances().afterLateRetry();
+        if (afterLateRetry != null) {
+            rounds.add(afterLateRetry);
+        }
         for (int i = 0; i < rounds.size(); i++) {
             KeyHistory.Reads round = rounds.get(i);
             long untilNanos =
                     i == rounds.size() - 1
                             ? Long.MAX_VALUE
-                            : round.operations().stream()
-                                    .mapToLong(Operation::invokedNanos)
-                                    .max()
-                                    .orElse(round.nanos());
+                            : lastNanosOf(
+                                    round,
+                                    rounds.get(i + 1).equals(afterLateRetry)
+                                            ? afterLateRetry
+                                            : null);
             of(episode.key(), untilNanos).stream()
                     .filter(row -> !quiet.drops(row))
                     .collect(Collectors.groupingBy(row -> RowsRead.pathOf(row.change.table())))
                     .forEach((path, rows) -> round.results().put(path, trees.of(asResult(rows))));
         }
+    }
+
+    /// What a late retry changes is only read after it.
+    private static long lastNanosOf(
+            KeyHistory.Reads round, KeyHistory.@Nullable Reads afterLateRetry) {
+        return afterLateRetry != null
+                ? afterLateRetry.nanos() - 1
+                : round.operations().stream()
+                        .mapToLong(Operation::invokedNanos)
+                        .max()
+                        .orElse(round.nanos());
     }
 
     /// A column that has not changed is null, so that its name is known.

@@ -40,6 +40,9 @@ public record Exposure(String field, List<Condition> conditions) {
                 damage.startsWith(Anomaly.Kind.BOTH_ACCEPTED.words())
                         ? SerialCheck.ANSWERS
                         : damage.replaceFirst("^[a-z ]+? in ", "");
+        if (damage.startsWith(Anomaly.Kind.SERVER_ERROR.words())) {
+            return new Exposure(SerialCheck.SERVER_ERRORS, List.of(Condition.COMPARED));
+        }
         return new Exposure(
                 field,
                 List.of(
@@ -67,26 +70,39 @@ public record Exposure(String field, List<Condition> conditions) {
             boolean isOfAnswers = field.path().equals(SerialCheck.ANSWERS);
             return switch (condition) {
                 case COMPARED ->
-                        (isOfAnswers || lastReads().anyMatch(this::hasRead))
+                        (isOfAnswers
+                                        || field.path().equals(SerialCheck.SERVER_ERRORS)
+                                        || lastReads().anyMatch(this::hasRead))
                                 && Stream.concat(
                                                 check.ignored().stream(),
                                                 pair.acceptedBy(check).stream())
                                         .noneMatch(field::isWithin);
                 case REFUSED ->
                         isOfAnswers
+                                && pair.isRace()
                                 && pair.shown().stream()
                                         .map(order -> references.of(order).getFirst())
                                         .noneMatch(serial ->
                                                 serial.first().isDone()
                                                         && serial.second().isDone());
                 case SHOWN ->
-                        references.noise.paths().stream().noneMatch(field::isWithin)
+                        (references.noise.paths().stream().noneMatch(field::isWithin)
+                                        || hasRelation())
                                 && (pair.sequences().stream()
                                                 .anyMatch(sequence -> !after(sequence).isEmpty())
                                         || lastReads().anyMatch(this::hasField));
                 case CHANGED -> pair.sequences().stream().map(this::after).distinct().count() > 1;
-                case LIMITED -> limits(pair.a(), pair.b()) || limits(pair.b(), pair.a());
+                case LIMITED ->
+                        !pair.countsOnce()
+                                && (limits(pair.a(), pair.b()) || limits(pair.b(), pair.a()));
             };
+        }
+
+        private boolean hasRelation() {
+            return pair.sequences().stream()
+                    .flatMap(sequence -> after(sequence).keySet().stream())
+                    .anyMatch(inside ->
+                            inside.aspect().isRelation() && inside.path().equals(field.path()));
         }
 
         private boolean limits(Actor first, Actor second) {

@@ -1,6 +1,7 @@
 package dev.ordeal.checker.serial;
 
 import java.util.Comparator;
+import java.util.List;
 
 /// One thing that the reads of two episodes are compared by.
 ///
@@ -15,7 +16,17 @@ record Field(String path, Aspect aspect) implements Comparable<Field> {
         LENGTH,
         VALUE,
         /// Which values are together in an element of a list.
-        ROWS
+        ROWS,
+
+        /// The [Relations] of a field whose values are noise: whether they are distinct, whether they refer to another field, and by how
+        /// much a number has changed.
+        DISTINCTNESS,
+        LINK,
+        CHANGE;
+
+        boolean isRelation() {
+            return compareTo(ROWS) > 0;
+        }
     }
 
     private static final Comparator<Field> ORDER =
@@ -49,6 +60,13 @@ record Field(String path, Aspect aspect) implements Comparable<Field> {
             }
         }
         return true;
+    }
+
+    /// Whether it may differ if the fields with these paths may. So may the rows that contain them.
+    boolean isExcusedBy(List<String> paths) {
+        return paths.stream()
+                .anyMatch(other ->
+                        isWithin(other) || (aspect == Aspect.ROWS && isWithin(other, path)));
     }
 
     /// Whether a difference here implies differences in everything inside.

@@ -21,6 +21,9 @@ record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells ce
         List<Field> quoted = contradicting(fields);
         Optional<DamagedList> list = quoted.stream().findFirst().flatMap(this::listOf);
         List<String> happened = new ArrayList<>(List.of(outcome()));
+        if (!pair.sequel().isEmpty()) {
+            happened.add(pair.sequel().getLast().name() + " followed");
+        }
         List<String> otherwise = new ArrayList<>(refusal().stream().toList());
         if (quoted.size() == 1
                 && list.filter(one -> isTooLong(one, quoted.getFirst())).isPresent()) {
@@ -44,12 +47,27 @@ record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells ce
                 "%s. %s, %s"
                         .formatted(
                                 String.join(", and ", happened),
-                                pair.isRetry() ? "Without the fault" : "One at a time",
+                                comparison(),
                                 otherwise.isEmpty()
                                         ? "no order gives these answers with this data"
                                         : String.join(", and ", otherwise)),
                 list.map(DamagedList::rows).orElse(List.of()),
                 areBothDone(episode));
+    }
+
+    Anomaly.Contradiction ofServerError() {
+        return new Anomaly.Contradiction(
+                outcome() + ". One at a time, no request gets that error", List.of(), false);
+    }
+
+    private String comparison() {
+        if (pair.isRace()) {
+            return "One at a time";
+        }
+        if (pair.purpose() == Purpose.REPEAT) {
+            return "After one copy";
+        }
+        return pair.purpose() == Purpose.WITH_JOB ? "Without the delay" : "Without the fault";
     }
 
     /// One field that differs from both results, or else one for each. None if the data equals one of them.
@@ -94,6 +112,12 @@ record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells ce
     private String outcome() {
         Sent first = episode.first();
         Sent second = episode.second();
+        if (pair.purpose() == Purpose.REPEAT) {
+            return "the second copy " + ended(second);
+        }
+        if (pair.countsOnce()) {
+            return first.actor().name() + " succeeded";
+        }
         if (pair.isRetry()) {
             return first.isDone() && second.isDone()
                     ? "both attempts succeeded"
@@ -123,7 +147,7 @@ record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells ce
 
     /// Empty unless both requests of a race succeeded, and they do in neither order.
     private Optional<String> refusal() {
-        if (pair.isRetry()
+        if (!pair.isRace()
                 || !areBothDone(episode)
                 || serial.stream().anyMatch(Headline::areBothDone)) {
             return Optional.empty();

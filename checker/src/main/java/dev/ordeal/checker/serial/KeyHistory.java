@@ -5,12 +5,15 @@ import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// What happened on the key of one serial episode.
 ///
 /// @param fault with its event, in words; empty if the episode has none
 /// @param wasStruck whether the fault took effect
 /// @param requests in the order of their invocations
+/// @param sequel the further requests, which were sent just before the reads
 /// @param rounds the complete ones, in the order of time
 /// @param flaw why the episode cannot be compared; empty if it can
 record KeyHistory(
@@ -19,8 +22,22 @@ record KeyHistory(
         String fault,
         boolean wasStruck,
         List<Sent> requests,
+        List<Actor> sequel,
         List<Reads> rounds,
-        String flaw) {
+        String flaw,
+        Circumstances circumstances) {
+    /// What may explain an unusual result.
+    ///
+    /// @param previous the last reads before the episode, of any key
+    /// @param afterLateRetry the reads after a [Purpose#LATE_RETRY], if it had one
+    /// @param liftedNanos when its fault ended; 0 if it had none
+    /// @param hadAbort whether a database aborted a transaction because of another one
+    record Circumstances(
+            @Nullable Reads previous,
+            @Nullable Reads afterLateRetry,
+            long liftedNanos,
+            boolean hadAbort) {}
+
     /// A request, apart from its key. Equal actors do the same in different episodes.
     ///
     /// @param argument as the [common key][SerialKeys#COMMON_KEY] would have it
@@ -46,6 +63,11 @@ record KeyHistory(
             return answer == Answer.DONE;
         }
 
+        /// A proxy or an overloaded server has other statuses, which count as no answer.
+        boolean isServerError() {
+            return answer == Answer.ERROR && status >= 500;
+        }
+
         String answerText() {
             if (status > 0) {
                 boolean hidesError = answer != Answer.DONE && operation.outcome() == Outcome.OK;
@@ -66,10 +88,14 @@ record KeyHistory(
             long nanos,
             NavigableMap<String, JsonNode> results,
             NavigableMap<String, String> statuses,
-            List<Operation> operations) {}
+            List<Operation> operations) {
+        static String nameOf(Operation read) {
+            return SerialKeys.nameOfRead(read.f(), String.valueOf(read.key()));
+        }
+    }
 
     List<Actor> actors() {
-        return requests.stream().map(Sent::actor).toList();
+        return Stream.concat(requests.stream().map(Sent::actor), sequel.stream()).toList();
     }
 
     List<Answer> answers() {
@@ -78,12 +104,22 @@ record KeyHistory(
 
     /// The requests before the pair.
     List<Actor> preparation() {
-        return actors().subList(0, requests.size() - 2);
+        return actors().subList(0, requests.size() - testedRequests());
     }
 
     /// The first request of the pair, which is held or interrupted.
     Sent first() {
-        return requests.get(requests.size() - 2);
+        return requests.get(requests.size() - testedRequests());
+    }
+
+    int testedRequests() {
+        return purpose.hasSingleRequest() ? 1 : 2;
+    }
+
+    /// A control or another order of a job, to be judged like a test of this purpose.
+    KeyHistory as(Purpose test) {
+        return new KeyHistory(
+                key, test, fault, wasStruck, requests, sequel, rounds, flaw, circumstances);
     }
 
     Sent second() {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Result;
@@ -49,6 +50,11 @@ final class KeyHistoryReader {
 
     private final Map<String, Draft> drafts = new LinkedHashMap<>();
 
+    /// By the ids of their strikes.
+    private final Map<Integer, Long> liftedNanos = new HashMap<>();
+
+    private @Nullable Reads lastRound;
+
     KeyHistoryReader(SerialCheck check, History history, SharedTrees trees, EpisodeRows rows) {
         this.rows = rows;
         this.check = check;
@@ -60,20 +66,39 @@ final class KeyHistoryReader {
         operationsByKey =
                 history.operations().stream()
                         .collect(
-                                Collectors.groupingBy(
-                                        operation -> String.valueOf(operation.key())));
+                                Collectors.groupingBy(operation ->
+                                        SerialKeys.firstKey(String.valueOf(operation.key()))));
+        history.nemesis(NemesisEvent.FaultLifted.class)
+                .forEach(lifted -> liftedNanos.put(lifted.fault().id(), lifted.timeNanos()));
     }
 
     /// Call it once.
     List<KeyHistory> read() {
         for (EpisodeRecord episode : EpisodeRecord.allIn(history)) {
-            Purpose.ofLabel(episode.purpose())
-                    .ifPresent(purpose ->
-                            drafts.computeIfAbsent(
-                                            episode.key(), key -> new Draft(episode, purpose))
-                                    .add(episode));
+            Purpose purpose = Purpose.ofLabel(episode.purpose()).orElse(null);
+            if (purpose == Purpose.LATE_RETRY) {
+                drafts.values().forEach(Draft::close);
+            }
+            if (purpose != null) {
+                drafts.computeIfAbsent(episode.key(), key -> new Draft(episode, purpose))
+                        .add(episode);
+            }
         }
+        drafts.values().forEach(Draft::close);
         return drafts.values().stream().map(Draft::finished).toList();
+    }
+
+    private static boolean isOfStub(Operation operation) {
+        return operation.f().startsWith(SerialCheck.readOfStub(""));
+    }
+
+    private boolean isRead(Operation operation) {
+        boolean isRequest =
+                operation.argument() instanceof Map<?, ?> marks
+                        && marks.containsKey(SerialCheck.AS_REQUEST);
+        return isOfStub(operation)
+                || EpisodeRows.isRead(operation)
+                || (check.reads().contains(operation.f()) && !isRequest);
     }
 
     private Answer answer(Operation operation) {
@@ -131,7 +156,11 @@ final class KeyHistoryReader {
         private final List<Sent> requests = new ArrayList<>();
         private final List<Reads> rounds = new ArrayList<>();
         private final NavigableMap<String, ArrayNode> effects = new TreeMap<>();
+        private final List<Actor> sequel = new ArrayList<>();
+        private final @Nullable Reads previous = lastRound;
         private String flaw = "";
+        private boolean isClosed;
+        private @Nullable Reads afterLateRetry;
 
         Draft(EpisodeRecord first, Purpose purpose) {
             this.first = first;
@@ -150,16 +179,18 @@ final class KeyHistoryReader {
                 long nanos = operation.invokedNanos();
                 boolean isRecoveryProbe =
                         nanos >= episode.recoveryNanos() && nanos < episode.afterNanos();
-                if (nanos < episode.beginNanos() || nanos > episode.endNanos()) {
+                // The plans of 0.3.0 also read the stubs that change nothing.
+                if (nanos < episode.beginNanos()
+                        || nanos > episode.endNanos()
+                        || (isOfStub(operation) && !routesByRead.containsKey(operation.f()))) {
                     continue;
                 }
-                if (startsDue.contains(operation.f())) {
+                if (startsDue.contains(operation.f())
+                        || (isOfSecondKey(operation) && !isRead(operation))) {
                     addStart(operation);
-                } else if (!check.reads().contains(operation.f())
-                        && !routesByRead.containsKey(operation.f())
-                        && !EpisodeRows.isRead(operation)) {
+                } else if (!isRead(operation)) {
                     addRoundBeforeRetry(reads);
-                    requests.add(sent(operation, episode.key()));
+                    addRequest(sent(operation, episode.key()), nanos >= episode.readsNanos());
                 } else if (!isRecoveryProbe
                         && rounds.stream()
                                 .noneMatch(round -> round.operations().contains(operation))) {
@@ -167,6 +198,20 @@ final class KeyHistoryReader {
                 }
             }
             addRound(reads, episode.readsNanos()).ifPresent(this::addFlaw);
+        }
+
+        private boolean isOfSecondKey(Operation operation) {
+            return !first.key().equals(operation.key());
+        }
+
+        private void addRequest(Sent request, boolean isSequel) {
+            if (isSequel) {
+                // It must not equal the same request within a pair.
+                sequel.add(
+                        new Actor(request.actor().request(), "then " + request.actor().argument()));
+            } else if (!isClosed) {
+                requests.add(request);
+            }
         }
 
         private void addStart(Operation start) {
@@ -199,6 +244,13 @@ final class KeyHistoryReader {
             for (Operation read : reads) {
                 String route = routesByRead.get(read.f());
                 String nextPage = history.responses(read.index()).nextPage();
+                if (EpisodeRows.isRead(read)) {
+                    continue;
+                }
+                String name = Reads.nameOf(read);
+                if (route == null) {
+                    problems.put(name, "the read %s got no answer".formatted(name));
+                }
                 if (route != null) {
                     addEffects(route, read);
                 } else if (!nextPage.isEmpty()) {
@@ -206,20 +258,29 @@ final class KeyHistoryReader {
                             read.f(),
                             "the read %s has further pages: add  pages: %s  to it"
                                     .formatted(read.f(), nextPage));
-                } else if (answer(read) != Answer.NONE && !EpisodeRows.isRead(read)) {
-                    problems.remove(read.f());
+                } else if (answer(read) != Answer.NONE) {
+                    // After a restart, reads are repeated to use up stale connections. The last one
+                    // counts.
+                    problems.remove(name);
+                    results.remove(name);
+                    statuses.remove(name);
                     if (read.outcome() == Outcome.OK
                             && read.result() instanceof Result.Value(Object value)
                             && value != null) {
-                        results.put(read.f(), trees.of(value));
+                        results.put(name, trees.of(value));
                     } else {
-                        statuses.put(read.f(), sent(read, first.key()).answerText());
+                        statuses.put(name, sent(read, first.key()).answerText());
                     }
                 }
             }
             putEffects(results);
             if (problems.isEmpty()) {
-                rounds.add(new Reads(nanos, results, statuses, List.copyOf(reads)));
+                lastRound = new Reads(nanos, results, statuses, List.copyOf(reads));
+                if (isClosed) {
+                    afterLateRetry = lastRound;
+                } else {
+                    rounds.add(lastRound);
+                }
             }
             return problems.values().stream().findFirst();
         }
@@ -258,16 +319,33 @@ final class KeyHistoryReader {
         }
 
         private void addFlaw(String why) {
-            flaw = flaw.isEmpty() ? why : flaw;
+            flaw = flaw.isEmpty() && !isClosed ? why : flaw;
+        }
+
+        /// Ends what is judged. A late retry can only excuse it.
+        void close() {
+            addFlaw(rows.flawOf(first.key()));
+            if (!isClosed && !rounds.isEmpty()) {
+                putEffects(rounds.getLast().results());
+            }
+            isClosed = true;
         }
 
         KeyHistory finished() {
-            addFlaw(rows.flawOf(first.key()));
-            if (!rounds.isEmpty()) {
-                putEffects(rounds.getLast().results());
-            }
             return new KeyHistory(
-                    first.key(), purpose, first.fault(), first.reached(), requests, rounds, flaw);
+                    first.key(),
+                    purpose,
+                    first.fault(),
+                    first.reached(),
+                    requests,
+                    sequel,
+                    rounds,
+                    flaw,
+                    new KeyHistory.Circumstances(
+                            previous,
+                            afterLateRetry,
+                            liftedNanos.getOrDefault(first.number() + 1, 0L),
+                            first.hadAbort()));
         }
     }
 }

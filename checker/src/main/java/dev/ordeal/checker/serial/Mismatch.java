@@ -47,10 +47,18 @@ final class Mismatch {
                 : Optional.of(anomaly(kind(fields.getFirst()), fields));
     }
 
+    /// For a race that has left the right data.
+    Anomaly serverError() {
+        return anomaly(Kind.SERVER_ERROR, List.of());
+    }
+
     /// A request that did not succeed may count or not.
     private List<List<Sent>> orders() {
         Sent first = episode.first();
         Sent second = episode.second();
+        if (pair.countsOnce()) {
+            return List.of(List.of(first));
+        }
         List<List<Sent>> orders =
                 new ArrayList<>(List.of(List.of(first, second), List.of(second, first)));
         if (!first.isDone()) {
@@ -73,10 +81,11 @@ final class Mismatch {
     /// the fault has undone the first attempt.
     private boolean hasSameSuccesses(List<Sent> order) {
         List<Sent> serial = references.of(sequence(order)).getFirst().requests();
-        for (int i = 0; i < order.size() && !pair.isRetry(); i++) {
+        for (int i = 0; i < order.size() && pair.isRace(); i++) {
             Sent sent = order.get(i);
             if (sent.isDone()
                     && !sent.actor().request().deletes()
+                    && !sent.actor().request().reads()
                     && !serial.get(pair.preparation().size() + i).isDone()) {
                 return false;
             }
@@ -129,12 +138,7 @@ final class Mismatch {
 
     private NavigableSet<Field> differences(State serial) {
         NavigableSet<Field> fields = state.differences(serial);
-        for (String path : accepted) {
-            fields.removeIf(field ->
-                    field.isWithin(path)
-                            || (field.aspect() == Aspect.ROWS
-                                    && Field.isWithin(path, field.path())));
-        }
+        fields.removeIf(field -> field.isExcusedBy(accepted));
         return fields;
     }
 
@@ -156,6 +160,9 @@ final class Mismatch {
     }
 
     private Kind kind(Field field) {
+        if (pair.purpose() == Purpose.STORE_CRASH) {
+            return Kind.LOST_DATA;
+        }
         List<State> serial = pair.shown().stream().map(references::after).toList();
         boolean isDuplicate =
                 field.aspect() == Aspect.LENGTH
@@ -164,8 +171,15 @@ final class Mismatch {
                         : serial.stream()
                                 .allMatch(other ->
                                         state.repetitions(field) > other.repetitions(field));
-        if (isDuplicate) {
+        if (isDuplicate
+                || field.aspect() == Aspect.DISTINCTNESS
+                || pair.purpose() == Purpose.REPEAT) {
             return Kind.DUPLICATE;
+        }
+        if (pair.countsOnce()) {
+            return references.after(pair.then()).at(field).equals(state.at(field))
+                    ? Kind.LOST_UPDATE
+                    : Kind.WRONG_STATE;
         }
         if (!episode.first().isDone() || !episode.second().isDone()) {
             return Kind.HALF_DONE;
@@ -193,9 +207,9 @@ final class Mismatch {
         return all;
     }
 
-    private static Row answers(List<KeyHistory> serial, KeyHistory episode) {
+    private static Row answers(String field, List<KeyHistory> serial, KeyHistory episode) {
         return new Row(
-                SerialCheck.ANSWERS,
+                field,
                 Stream.concat(serial.stream(), Stream.of(episode))
                         .map(shown -> answer(shown.first()) + " and " + answer(shown.second()))
                         .toList());
@@ -223,14 +237,18 @@ final class Mismatch {
                         episode.key());
         List<Row> rows = new ArrayList<>();
         if (kind == Kind.BOTH_ACCEPTED) {
-            rows.add(answers(serial, episode));
+            rows.add(answers(SerialCheck.ANSWERS, serial, episode));
+        } else if (kind == Kind.SERVER_ERROR) {
+            rows.add(answers(SerialCheck.SERVER_ERRORS, serial, episode));
         }
         fields.forEach(field -> rows.add(new Row(field.path(), cells.of(field))));
+        Headline headline = new Headline(pair, episode, serial, cells);
         List<Integer> operations = new ArrayList<>();
         operations.add(episode.first().operation().index());
         operations.add(episode.second().operation().index());
         episode.rounds().getLast().operations().stream()
-                .filter(read -> Field.isWithin(rows.getFirst().field(), read.f()))
+                .filter(read ->
+                        Field.isWithin(rows.getFirst().field(), KeyHistory.Reads.nameOf(read)))
                 .forEach(read -> operations.add(read.index()));
         return new Anomaly(
                 pair.name(),
@@ -243,6 +261,6 @@ final class Mismatch {
                 operations,
                 pair.headings(),
                 rows,
-                new Headline(pair, episode, serial, cells).of(fields));
+                kind == Kind.SERVER_ERROR ? headline.ofServerError() : headline.of(fields));
     }
 }

@@ -5,71 +5,103 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Two requests that overlap after the same preparation, in either order; or one that is interrupted, and its retry.
-record Pair(List<Actor> preparation, Actor a, Actor b, boolean isRetry, Variant variant) {
+/// What some episodes test after the same preparation: two requests that overlap, in either order; a request and its second copy; or a
+/// single request, which is then both `a` and `b`.
+///
+/// @param sequel the requests that follow the pair, because only they may reveal its damage
+/// @param purpose [Purpose#RACE] for all races
+record Pair(
+        String name,
+        List<Actor> preparation,
+        Actor a,
+        Actor b,
+        List<Actor> sequel,
+        Purpose purpose,
+        Variant variant) {
     private static final Comparator<Actor> ORDER =
             Comparator.comparing(Actor::name).thenComparing(Actor::argument);
 
     static Pair of(KeyHistory episode) {
         List<Actor> actors =
                 Stream.of(episode.first().actor(), episode.second().actor()).sorted(ORDER).toList();
+        boolean isRace = episode.purpose().isRace();
         return new Pair(
+                SerialCheck.testName(
+                        episode.purpose(),
+                        actors.getFirst().name(),
+                        actors.getLast().name(),
+                        episode.fault()),
                 episode.preparation(),
                 actors.getFirst(),
                 actors.getLast(),
-                episode.purpose() == Purpose.RETRY,
-                variantOf(episode));
+                episode.sequel(),
+                isRace ? Purpose.RACE : episode.purpose(),
+                isRace
+                        ? Variant.ofRace(
+                                episode.requests().stream()
+                                        .map(sent ->
+                                                new Variant.Sent(
+                                                        sent.operation().f(),
+                                                        sent.operation().argument()))
+                                        .toList())
+                        : Variant.NONE);
     }
 
-    private static Variant variantOf(KeyHistory episode) {
-        String request = episode.first().actor().name();
-        if (episode.purpose() == Purpose.RETRY
-                || !request.equals(episode.second().actor().name())) {
-            return Variant.NONE;
-        }
-        return Variant.of(
-                episode.preparation().stream().map(Actor::name).anyMatch(request::equals),
-                episode.first().operation().argument(),
-                episode.second().operation().argument());
+    boolean isRace() {
+        return purpose == Purpose.RACE;
     }
 
-    boolean hasRequestsOf(KeyHistory episode) {
-        Pair other = of(episode);
-        return equals(new Pair(other.preparation, other.a, other.b, isRetry, variant));
+    boolean isRetry() {
+        return purpose == Purpose.RETRY;
     }
 
-    String name() {
-        return isRetry ? SerialCheck.retryName(a.name()) : SerialCheck.pairName(a.name(), b.name());
+    /// Whether the only correct result is that of one undisturbed request.
+    boolean countsOnce() {
+        return !isRace() && !isRetry();
     }
 
     /// The fields in which it may differ from its references.
     List<String> acceptedBy(SerialCheck check) {
-        return Stream.of(name(), name() + variant.suffix())
-                .flatMap(name -> check.accepted().getOrDefault(name, List.of()).stream())
+        return Stream.of(SerialCheck.ALL_PAIRS, name, name + variant.suffix())
+                .flatMap(line -> check.accepted().getOrDefault(line, List.of()).stream())
                 .toList();
     }
 
-    /// The preparation, followed by some requests.
+    /// Some requests between the preparation and the sequel.
     List<Actor> then(Actor... actors) {
-        return Stream.concat(preparation.stream(), Stream.of(actors)).toList();
+        return Stream.of(preparation, List.of(actors), sequel).flatMap(List::stream).toList();
     }
 
-    /// The two serial executions that a report shows.
+    /// The serial executions that a report shows.
     List<List<Actor>> shown() {
-        return isRetry ? List.of(then(a), then(a, a)) : List.of(then(a, b), then(b, a));
+        if (countsOnce()) {
+            return List.of(then(a));
+        }
+        return isRetry() ? List.of(then(a), then(a, a)) : List.of(then(a, b), then(b, a));
     }
 
     /// All that need references.
     List<List<Actor>> sequences() {
-        return Stream.of(then(), then(a), then(b), then(a, b), then(b, a)).distinct().toList();
+        return countsOnce()
+                ? List.of(then(), then(a))
+                : Stream.of(then(), then(a), then(b), then(a, b), then(b, a)).distinct().toList();
     }
 
     List<String> headings() {
-        if (isRetry) {
+        if (countsOnce()) {
+            return List.of(
+                    a.name() + (purpose == Purpose.REPEAT ? " once" : " undisturbed"),
+                    "what happened");
+        }
+        if (isRetry()) {
             return List.of(a.name() + " once", a.name() + " twice", "what happened");
         }
         String first = a.name().equals(b.name()) ? a.name() + " A" : a.name();
         String second = a.name().equals(b.name()) ? b.name() + " B" : b.name();
-        return List.of(first + ", then " + second, second + ", then " + first, "what happened");
+        String later = sequel.isEmpty() ? "" : ", then " + sequel.getLast().name();
+        return List.of(
+                first + ", then " + second + later,
+                second + ", then " + first + later,
+                "what happened" + later);
     }
 }

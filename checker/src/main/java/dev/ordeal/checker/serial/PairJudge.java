@@ -17,11 +17,18 @@ import java.util.stream.Stream;
 
 /// Judges all episodes of one pair, and decides whether an anomaly is certain enough to be a violation.
 final class PairJudge {
+    /// A request has waited for something if it takes this much longer than twice its usual time.
+    private static final long WAIT_NANOS = 50_000_000L;
+
     private final SerialCheck check;
     private final Pair pair;
     private final References references;
-    private final List<KeyHistory> controls;
+    private final Controls controls;
+    private final HarmlessNumbers numbers;
     private final List<String> accepted;
+
+    /// The fields that may differ without the user's consent.
+    private final List<String> excused;
 
     private final List<String> matched = new ArrayList<>();
     private final List<String> missed = new ArrayList<>();
@@ -34,26 +41,27 @@ final class PairJudge {
 
     private record Seen(Anomaly anomaly, KeyHistory episode) {}
 
-    PairJudge(SerialCheck check, Pair pair, References references, List<KeyHistory> controls) {
+    /// @param routesOfStart the stubs that a restart alone calls
+    PairJudge(
+            SerialCheck check,
+            Pair pair,
+            References references,
+            Controls controls,
+            List<String> routesOfStart) {
         this.check = check;
         this.pair = pair;
         this.references = references;
-        this.controls =
-                controls.stream().filter(control -> whyUnusable(control).isEmpty()).toList();
+        this.controls = controls;
+        numbers = new HarmlessNumbers(pair, references);
+        excused = new ArrayList<>(routesOfStart);
         accepted = pair.acceptedBy(check);
     }
 
     /// Call it once.
     PairResult judge(List<KeyHistory> episodes) {
         List<String> keys = episodes.stream().map(KeyHistory::key).toList();
-        List<String> varying =
-                controls.stream()
-                        .flatMap(control -> anomaly(control, accepted).stream())
-                        .flatMap(anomaly -> anomaly.rows().stream())
-                        .map(Anomaly.Row::field)
-                        .distinct()
-                        .toList();
-        if (!varying.isEmpty()) {
+        List<String> varying = new ArrayList<>(controls.varying(withExcused(accepted)));
+        if (!varying.isEmpty() && !pair.isRace()) {
             return PairResult.notCompared(
                     pair.name(),
                     keys,
@@ -61,8 +69,19 @@ final class PairJudge {
                             .formatted(varying.getFirst()),
                     varying);
         }
-        references.doubt().ifPresent(doubts::add);
-        unseen(pair.a(), pair.b()).or(() -> unseen(pair.b(), pair.a())).ifPresent(doubts::add);
+        if (pair.purpose() == Purpose.WITH_JOB) {
+            varying.addAll(
+                    numbers.durationsIn(
+                            episodes.stream()
+                                    .filter(test -> references.whyNotComparable(test).isEmpty())
+                                    .toList()));
+        }
+        excused.addAll(varying);
+        varying.forEach(field ->
+                notes.add(
+                        "%s: %s was not compared, because a delay alone changes it"
+                                .formatted(pair.name(), field)));
+        references.doubt().or(this::whyUnseen).ifPresent(doubts::add);
         episodes.forEach(this::judge);
         return new PairResult(
                 pair.name(),
@@ -75,17 +94,24 @@ final class PairJudge {
                 List.copyOf(late),
                 List.copyOf(notes),
                 List.copyOf(tolerated.values()),
-                List.of());
+                varying);
+    }
+
+    private List<String> withExcused(List<String> fields) {
+        return Stream.concat(fields.stream(), excused.stream()).toList();
     }
 
     private void judge(KeyHistory episode) {
-        Optional<String> unusable = whyUnusable(episode);
-        if (!episode.wasStruck() || !(pair.isRetry() || overlaps(episode))) {
+        Optional<String> unusable = references.whyNotComparable(episode);
+        if (!tookEffect(episode)) {
             missed.add(episode.key());
         } else if (unusable.isPresent()) {
             doubts.add(unusable.get());
         } else if (pair.isRetry() && episode.second().answer() == Answer.NONE) {
             doubts.add("the retry got no answer after " + episode.fault());
+        } else if (pair.countsOnce() && !episode.first().isDone()) {
+            // It could have claimed a success, and has not.
+            matched.add(episode.key());
         } else {
             anomaly(episode, accepted)
                     .ifPresentOrElse(
@@ -98,37 +124,103 @@ final class PairJudge {
         }
     }
 
+    private static boolean tookEffect(KeyHistory test) {
+        return test.purpose() == Purpose.REPEAT
+                || (test.wasStruck() && (test.purpose() != Purpose.RACE || overlaps(test)));
+    }
+
     private static boolean overlaps(KeyHistory race) {
         return race.second().operation().invokedNanos() < race.first().endedNanos()
                 || race.first().answer() == Answer.NONE;
     }
 
-    private Optional<String> whyUnusable(KeyHistory episode) {
-        if (!episode.flaw().isEmpty()) {
-            return Optional.of(episode.flaw());
-        }
-        List<Answer> usual = references.of(pair.then()).getFirst().answers();
-        return episode.answers().subList(0, usual.size()).equals(usual)
-                ? Optional.empty()
-                : Optional.of("the requests that prepare it got different answers on two keys");
-    }
-
+    /// Wrong data comes before an error.
     private Optional<Anomaly> anomaly(KeyHistory episode, List<String> acceptedFields) {
-        return new Mismatch(pair, references, episode, episode.rounds().getLast(), acceptedFields)
-                .anomaly();
+        List<String> gaps = numbers.gapsIn(references.stateOf(episode));
+        gaps.forEach(field ->
+                notes.add(
+                        "%s: %s has a gap, but its numbers are distinct"
+                                .formatted(pair.name(), field)));
+        List<String> fields =
+                withExcused(Stream.concat(acceptedFields.stream(), gaps.stream()).toList());
+        Mismatch mismatch =
+                new Mismatch(pair, references, episode, episode.rounds().getLast(), fields);
+        return mismatch.anomaly()
+                .filter(wrong ->
+                        !controls.explainByOrderOfJob(episode, fields)
+                                && !isCompletedLater(episode, fields))
+                .or(() ->
+                        pair.isRace()
+                                        && !fields.contains(SerialCheck.SERVER_ERRORS)
+                                        && Stream.of(episode.first(), episode.second())
+                                                .anyMatch(sent -> isErrorOfRace(sent, episode))
+                                ? Optional.of(mismatch.serverError())
+                                : Optional.empty());
     }
 
-    /// Why a match would prove nothing about this request: it has no effect that a read or a refusal shows.
-    private Optional<String> unseen(Actor actor, Actor other) {
-        boolean changesReads =
-                !references.after(pair.then(actor)).equals(references.after(pair.then()))
-                        || !references
-                                .after(pair.then(other, actor))
-                                .equals(references.after(pair.then(other)));
-        boolean changesAnswer = isLastDone(pair.then(other)) != isLastDone(pair.then(actor, other));
-        return changesReads || changesAnswer
-                ? Optional.empty()
-                : Optional.of(SerialCheck.whyUnseen(actor.request()));
+    /// Whether the retry was only told to wait: it did not succeed, and the same request has put everything right later.
+    private boolean isCompletedLater(KeyHistory episode, List<String> fields) {
+        KeyHistory.Reads later = episode.circumstances().afterLateRetry();
+        return later != null
+                && !episode.second().isDone()
+                && new Mismatch(pair, references, episode, later, fields).anomaly().isEmpty();
+    }
+
+    /// A database that aborts a transaction asks for a retry, and a timeout only says that the hold was long.
+    private boolean isErrorOfRace(Sent sent, KeyHistory race) {
+        long usualNanos = serialCopiesOf(sent).mapToLong(PairJudge::nanosOf).max().orElse(0);
+        boolean gaveUpWaiting =
+                sent.endedNanos() <= race.circumstances().liftedNanos()
+                        && nanosOf(sent) > 2 * usualNanos + WAIT_NANOS;
+        return sent.isServerError()
+                && isNewAnswer(sent)
+                && !race.circumstances().hadAbort()
+                && !gaveUpWaiting
+                && !controls.haveError(sent);
+    }
+
+    private static long nanosOf(Sent sent) {
+        return sent.endedNanos() - sent.operation().invokedNanos();
+    }
+
+    private Stream<Sent> serialCopiesOf(Sent sent) {
+        return pair.sequences().stream()
+                .flatMap(sequence -> references.of(sequence).getFirst().requests().stream())
+                .filter(serial -> serial.actor().name().equals(sent.actor().name()));
+    }
+
+    private boolean isNewAnswer(Sent sent) {
+        return serialCopiesOf(sent).noneMatch(serial -> serial.answer() == sent.answer());
+    }
+
+    /// Why a match would prove nothing. A sequel may undo what a request has changed, and a read need not change anything.
+    private Optional<String> whyUnseen() {
+        if (!pair.sequel().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Actor> unseen =
+                Stream.of(pair.a(), pair.b())
+                        .filter(actor -> !actor.request().reads() && !isSeen(actor))
+                        .findFirst();
+        return unseen.map(actor ->
+                excused.isEmpty()
+                        ? SerialCheck.whyUnseen(actor.request())
+                        : "a delay alone changes all that the reads show of " + actor.name());
+    }
+
+    /// Whether a request has an effect that a read or a refusal shows.
+    private boolean isSeen(Actor actor) {
+        Actor other = actor.equals(pair.a()) ? pair.b() : pair.a();
+        return differ(pair.then(actor), pair.then())
+                || (!pair.countsOnce()
+                        && (differ(pair.then(other, actor), pair.then(other))
+                                || isLastDone(pair.then(other))
+                                        != isLastDone(pair.then(actor, other))));
+    }
+
+    private boolean differ(List<Actor> one, List<Actor> other) {
+        return references.after(one).differences(references.after(other)).stream()
+                .anyMatch(field -> !field.isExcusedBy(excused));
     }
 
     private boolean isLastDone(List<Actor> sequence) {
@@ -149,7 +241,10 @@ final class PairJudge {
                             .formatted(episode.fault(), episode.second().answerText()));
             return;
         }
-        if (!pair.isRetry() && !episode.first().isDone() && !episode.second().isDone()) {
+        if (pair.isRace()
+                && !episode.first().isDone()
+                && !episode.second().isDone()
+                && anomaly(episode, List.of()).isEmpty()) {
             doubts.add(
                     "neither request succeeded with %s: they got %s and %s"
                             .formatted(
@@ -169,7 +264,7 @@ final class PairJudge {
         }
         if (pair.isRetry()) {
             noteIfRetryCompleted(episode);
-        } else {
+        } else if (pair.isRace()) {
             Stream.of(episode.first(), episode.second()).forEach(this::noteIfNewError);
         }
     }
@@ -185,11 +280,7 @@ final class PairJudge {
     }
 
     private void noteIfNewError(Sent sent) {
-        boolean isNew =
-                pair.sequences().stream()
-                        .flatMap(sequence -> references.of(sequence).getFirst().requests().stream())
-                        .noneMatch(serial -> serial.answer() == sent.answer());
-        if (isNew && (sent.answer() == Answer.ERROR || sent.answer() == Answer.NONE)) {
+        if (isNewAnswer(sent) && (sent.answer() == Answer.ERROR || sent.answer() == Answer.NONE)) {
             notes.add(
                     "%s: %s got %s, which no serial order gives; the state is right"
                             .formatted(pair.name(), sent.actor().name(), sent.answerText()));
@@ -201,12 +292,13 @@ final class PairJudge {
         equal.sort(Comparator.comparingInt(seen -> -seen.anomaly.rows().size()));
         equal.forEach(
                 seen -> seen.anomaly.damageBeyond(equal.getFirst().anomaly).ifPresent(notes::add));
-        boolean mayRecover = pair.isRetry() && !equal.getFirst().anomaly.cannotBeRepaired();
+        boolean mayRecover =
+                pair.purpose().needsRecovery() && !equal.getFirst().anomaly.cannotBeRepaired();
         long settledNanos = check.settleTime(mayRecover).toNanos();
         boolean isConfirmed =
                 equal.stream().filter(seen -> seen.episode.settledNanos() >= settledNanos).count()
                                 >= SerialCheck.CONFIRMING_EPISODES
-                        && controls.size() >= SerialCheck.CONFIRMING_CONTROLS
+                        && controls.areEnough()
                         && pair.sequences().stream()
                                 .allMatch(sequence ->
                                         references.of(sequence).size()

@@ -68,7 +68,7 @@ final class QuietTables {
                 }
                 // A service that starts again may register itself, or take a lock for its
                 // migrations.
-                if (episode.purpose() == Purpose.RETRY
+                if (episode.purpose().needsRecovery()
                         && !row.isCertain()
                         && !usual.contains(change.path())) {
                     unattributed.add(change.path());

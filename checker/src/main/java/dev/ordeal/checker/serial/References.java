@@ -20,20 +20,30 @@ final class References {
 
     private final Map<List<Actor>, List<KeyHistory>> episodes;
     private final StateReader reader;
+    private final Relations relations;
     private final Function<KeyHistory, KeyHistory.Reads> round;
     private final Map<List<Actor>, State> states = new LinkedHashMap<>();
 
-    /// @param episodes by their sequence, of which [#whyUnusable] has nothing to say
+    /// @param episodes by their sequence, beginning with the shortest. [#whyUnusable] has nothing to say about them
     /// @param round selects the reads that count
+    /// @param comparesCounters false after a crash, whose recovery may change a shared number in a later episode
     References(
             Map<List<Actor>, List<KeyHistory>> episodes,
             StateReader reader,
-            Function<KeyHistory, KeyHistory.Reads> round) {
+            Function<KeyHistory, KeyHistory.Reads> round,
+            boolean comparesCounters) {
         this.episodes = episodes;
         this.reader = reader;
         this.round = round;
         Noise ofValues = Noise.of(groups(Noise.none()));
         noise = ofValues.withRows(groups(ofValues));
+        relations =
+                new Relations(
+                        episodes.values(),
+                        round,
+                        comparesCounters ? episodes.values().iterator().next() : List.of(),
+                        reader,
+                        noise);
         episodes.forEach((sequence, equal) -> states.put(sequence, stateOf(equal.getFirst())));
     }
 
@@ -77,7 +87,7 @@ final class References {
     }
 
     State stateOf(KeyHistory episode, KeyHistory.Reads reads) {
-        return reader.read(episode.key(), reads, noise);
+        return relations.addTo(reader.read(episode.key(), reads, noise), episode, reads);
     }
 
     State after(List<Actor> sequence) {
@@ -87,6 +97,17 @@ final class References {
     /// The references of a sequence. They all got the same answers.
     List<KeyHistory> of(List<Actor> sequence) {
         return Objects.requireNonNull(episodes.get(sequence));
+    }
+
+    /// Empty if a test or a control has all its reads, and was prepared like the references.
+    Optional<String> whyNotComparable(KeyHistory episode) {
+        if (!episode.flaw().isEmpty()) {
+            return Optional.of(episode.flaw());
+        }
+        List<KeyHistory.Answer> usual = episodes.values().iterator().next().getFirst().answers();
+        return episode.answers().subList(0, usual.size()).equals(usual)
+                ? Optional.empty()
+                : Optional.of("the requests that prepare it got different answers on two keys");
     }
 
     /// Why a match with these references proves too little.

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// An anomaly is a violation only if the history confirms it. Otherwise the check is undecided, and a search plans the confirmation.
 ///
-/// @param requests those of the load, with each step of a flow apart
+/// @param requests those of the load and the HTTP reads, with each step of a flow apart
 /// @param starts and `reads`: the names of the operations with `at: start` and `at: end`
-/// @param stubs the routes of outside services, whose effects count as reads
+/// @param stubs the routes of outside services that may change something. Their effects count as reads
 /// @param hasSessions whether clients keep something, so that it matters which one sends a request
 /// @param hasLogins whether clients may be different users
 /// @param waits whether work may be late, because the description has no `settle`
@@ -54,6 +54,15 @@ public record SerialCheck(
 
     /// In the argument of a request, 1 for the session of the first client that sent such a request, and 2 for that of its own client.
     public static final String AS_USER = "as-user";
+
+    /// In the argument of an operation with `at: end`, that it is one of the requests of its episode, and not one of the reads.
+    public static final String AS_REQUEST = "as-request";
+
+    /// The field of an anomaly in which a race has only caused a server error. No read can have this name.
+    public static final String SERVER_ERRORS = "server errors";
+
+    /// Stands for the name of every pair under `accept`.
+    public static final String ALL_PAIRS = "all";
 
     /// Begins the paths of the fields of stubs.
     public static final String OUTSIDE = "outside";
@@ -92,7 +101,12 @@ public record SerialCheck(
     /// An operation, or one step of it.
     ///
     /// @param step from 1; 0 if the operation has only one
-    public record Request(String operation, int step, Kind kind) {
+    /// @param twice whether the description promises that two copies do what one does
+    public record Request(String operation, int step, Kind kind, boolean twice) {
+        public Request(String operation, int step, Kind kind) {
+            this(operation, step, kind, false);
+        }
+
         public enum Kind {
             READ,
             CHANGE,
@@ -104,7 +118,11 @@ public record SerialCheck(
 
         /// `buy`, or `buy#2` for a step.
         public String name() {
-            return step == 0 ? operation : operation + "#" + step;
+            return requestName(operation, step);
+        }
+
+        public boolean reads() {
+            return kind == Kind.READ;
         }
 
         boolean deletes() {
@@ -129,12 +147,31 @@ public record SerialCheck(
                 : 0;
     }
 
+    public static String requestName(String operation, int step) {
+        return step == 0 ? operation : operation + "#" + step;
+    }
+
     public static String pairName(String one, String other) {
         return one.compareTo(other) <= 0 ? one + " + " + other : other + " + " + one;
     }
 
     public static String retryName(String request) {
         return "interrupted " + request;
+    }
+
+    /// The name of a test in summaries, in the ids of bugs and under `accept`, so the wording must not change.
+    ///
+    /// @param fault in words, as in `kill one:redis`. The crash of a store is named as `tolerates` names it: `kill:redis`
+    public static String testName(Purpose purpose, String a, String b, String fault) {
+        return switch (purpose) {
+            case RACE, JOB_RACE -> pairName(a, b);
+            case RETRY, FAULT -> retryName(a);
+            case WITH_JOB -> a + " + background job";
+            case REPEAT -> "repeated " + a;
+            case STORE_CRASH -> fault.replaceFirst(" \\w+", "");
+            case WARM_UP, REFERENCE, CONTROL, JOB_ORDER, LATE_READS, LATE_RETRY ->
+                    throw new IllegalArgumentException(purpose + " is no test");
+        };
     }
 
     /// The `f` of the operation that reads the effects at a route.

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,8 +27,9 @@ public final class SerialHistory {
     ///
     /// @param changedReads the names of the reads that show it
     /// @param isLate whether the reads at the end of the run show more of it than those of its episode
+    /// @param isDone whether it and the requests that prepare it have succeeded
     /// @param doubt why it cannot be compared; empty if it can
-    public record Effect(List<String> changedReads, boolean isLate, String doubt)
+    public record Effect(List<String> changedReads, boolean isLate, boolean isDone, String doubt)
             implements Serializable {}
 
     public SerialHistory(SerialCheck check, History history) {
@@ -37,7 +37,14 @@ public final class SerialHistory {
         rows = new EpisodeRows(history);
         episodes = new KeyHistoryReader(check, history, trees, rows).read();
         keys = episodes.stream().map(KeyHistory::key).collect(Collectors.toSet());
-        references = grouped(Set.of(Purpose.REFERENCE), KeyHistory::actors);
+        references =
+                episodes.stream()
+                        .filter(episode -> episode.purpose() == Purpose.REFERENCE)
+                        .collect(
+                                Collectors.groupingBy(
+                                        KeyHistory::actors,
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
         rows.discountRepairs(episodes);
         quiet =
                 new QuietTables(
@@ -48,17 +55,16 @@ public final class SerialHistory {
         episodes.forEach(episode -> rows.addTo(episode, quiet, trees));
     }
 
-    private <K> Map<K, List<KeyHistory>> grouped(
-            Set<Purpose> purposes, Function<KeyHistory, K> by) {
+    private Map<Pair, List<KeyHistory>> tests() {
         return episodes.stream()
-                .filter(episode -> purposes.contains(episode.purpose()))
                 .filter(episode ->
-                        episode.purpose() == Purpose.REFERENCE || episode.requests().size() >= 2)
-                .collect(Collectors.groupingBy(by, LinkedHashMap::new, Collectors.toList()));
+                        episode.purpose().isTest()
+                                && episode.requests().size() >= episode.testedRequests())
+                .collect(Collectors.groupingBy(Pair::of, LinkedHashMap::new, Collectors.toList()));
     }
 
     public List<PairResult> results() {
-        return grouped(Set.of(Purpose.RACE, Purpose.RETRY), Pair::of).entrySet().stream()
+        return tests().entrySet().stream()
                 .map(pair ->
                         quiet.judge(ignored -> result(pair.getKey(), pair.getValue(), ignored)))
                 .toList();
@@ -71,19 +77,54 @@ public final class SerialHistory {
             return PairResult.notCompared(
                     pair.name(), tested.stream().map(KeyHistory::key).toList(), unusable.get());
         }
-        List<KeyHistory> controls =
-                episodes.stream()
-                        .filter(episode ->
-                                episode.purpose() == Purpose.CONTROL
-                                        && episode.requests().size() >= 2
-                                        && pair.hasRequestsOf(episode))
-                        .toList();
-        References learned =
-                new References(
-                        serial,
-                        reader(serial, tested, alsoIgnored),
-                        episode -> episode.rounds().getLast());
-        return new PairJudge(check, pair, learned, controls).judge(tested);
+        References learned = learned(pair, tested, alsoIgnored);
+        return new PairJudge(
+                        check,
+                        pair,
+                        learned,
+                        new Controls(
+                                pair,
+                                learned,
+                                withRequestsOf(pair, Purpose.CONTROL),
+                                withRequestsOf(pair, Purpose.JOB_ORDER)),
+                        pair.purpose().needsRecovery() ? routesOfStart(learned, pair) : List.of())
+                .judge(tested);
+    }
+
+    private References learned(Pair pair, List<KeyHistory> tested, List<String> alsoIgnored) {
+        Map<List<Actor>, List<KeyHistory>> serial = referencesOf(pair.sequences());
+        return new References(
+                serial,
+                reader(serial, tested, alsoIgnored),
+                episode -> episode.rounds().getLast(),
+                !pair.purpose().needsRecovery());
+    }
+
+    private List<KeyHistory> withRequestsOf(Pair pair, Purpose purpose) {
+        List<List<Actor>> sequences =
+                pair.isRetry() ? List.of(pair.shown().getLast()) : pair.shown();
+        return episodes.stream()
+                .filter(episode ->
+                        episode.purpose() == purpose && sequences.contains(episode.actors()))
+                .map(episode -> episode.as(pair.countsOnce() ? Purpose.FAULT : pair.purpose()))
+                .toList();
+    }
+
+    /// The stubs that the system calls when it has just started, and not for each request. A restart alone calls them again, for example
+    /// to get a token.
+    private List<String> routesOfStart(References learned, Pair pair) {
+        return episodes.stream()
+                .takeWhile(episode -> episode.purpose() == Purpose.WARM_UP)
+                .flatMap(warmUp -> warmUp.rounds().stream())
+                .flatMap(round -> round.results().keySet().stream())
+                .filter(read -> Field.isWithin(read, SerialCheck.OUTSIDE))
+                .filter(route ->
+                        pair.sequences().stream()
+                                .flatMap(sequence -> learned.of(sequence).stream())
+                                .noneMatch(reference ->
+                                        reference.rounds().getLast().results().containsKey(route)))
+                .distinct()
+                .toList();
     }
 
     private Map<List<Actor>, List<KeyHistory>> referencesOf(List<List<Actor>> sequences) {
@@ -107,44 +148,36 @@ public final class SerialHistory {
 
     /// For the history of a finding, which has one pair. Empty if its references cannot be used.
     public Optional<Exposure> exposureOf(String field) {
-        return grouped(Set.of(Purpose.RACE, Purpose.RETRY), Pair::of).keySet().stream()
+        return tests().keySet().stream()
                 .findFirst()
                 .filter(pair -> References.whyUnusable(referencesOf(pair.sequences())).isEmpty())
-                .map(pair -> {
-                    Map<List<Actor>, List<KeyHistory>> serial = referencesOf(pair.sequences());
-                    return Exposure.of(
-                            field,
-                            check,
-                            pair,
-                            new References(
-                                    serial,
-                                    reader(serial, List.of(), List.of()),
-                                    episode -> episode.rounds().getLast()));
-                });
+                .map(pair -> Exposure.of(field, check, pair, learned(pair, List.of(), List.of())));
     }
 
     /// The effect of the last request of the reference with this key. The history needs the references without that request, too.
     public Effect effectOf(String key) {
         KeyHistory episode = withKey(key).filter(found -> !found.requests().isEmpty()).orElse(null);
         if (episode == null) {
-            return new Effect(List.of(), false, "the run ended before it was sent");
+            return new Effect(List.of(), false, false, "the run ended before it was sent");
         }
         List<Actor> with = episode.actors();
         List<Actor> without = with.subList(0, with.size() - 1);
         Map<List<Actor>, List<KeyHistory>> serial = referencesOf(List.of(without, with));
         Optional<String> doubt = References.whyUnusable(serial).or(() -> whyNotDone(episode));
         if (doubt.isPresent()) {
-            return new Effect(List.of(), false, doubt.get());
+            return new Effect(List.of(), false, whyNotDone(episode).isEmpty(), doubt.get());
         }
         StateReader reader = reader(serial, List.of(), List.of());
-        References late = new References(serial, reader, each -> each.rounds().getLast());
-        References early = new References(serial, reader, each -> each.finalRounds().getFirst());
+        References late = new References(serial, reader, each -> each.rounds().getLast(), true);
+        References early =
+                new References(serial, reader, each -> each.finalRounds().getFirst(), true);
         Set<Field> changed = late.after(with).differences(late.after(without));
         return new Effect(
                 changed.stream().map(Field::read).distinct().sorted().toList(),
                 changed.stream()
                         .anyMatch(field ->
                                 !early.after(with).at(field).equals(late.after(with).at(field))),
+                true,
                 changed.isEmpty() ? late.doubt().or(late::randomRead).orElse("") : "");
     }
 

@@ -192,7 +192,10 @@ final class StateReader {
     }
 
     private boolean isIgnored(String path) {
-        return ignored.stream().anyMatch(pattern -> Field.isWithin(path, pattern));
+        String ofFirstKey = path.replace(SerialKeys.OF_SECOND_KEY, "");
+        return ignored.stream()
+                .anyMatch(pattern ->
+                        Field.isWithin(path, pattern) || Field.isWithin(ofFirstKey, pattern));
     }
 
     /// 2 and 2.0 are one number.

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.serial;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The ways in which a request can race with itself. Each can show a bug that the others cannot.
 public enum Variant {
-    /// The pair has two different requests, or is a retry.
+    /// The pair has two different requests, or is no race.
     NONE,
     /// The very same request twice, as after a double click.
     IDENTICAL,
@@ -18,17 +19,28 @@ public enum Variant {
     /// The last request that is allowed, and the first one that must be refused.
     AT_THE_LIMIT;
 
-    /// The variant of a race of a request with itself, from the arguments of its two copies.
-    ///
-    /// @param wasSentBefore whether the preparation has that request too
-    public static Variant of(boolean wasSentBefore, @Nullable Object one, @Nullable Object other) {
-        if (wasSentBefore) {
+    /// An operation of a plan or of a history.
+    public record Sent(String f, @Nullable Object argument) {
+        private boolean isSameRequest(Sent other) {
+            return f.equals(other.f)
+                    && SerialCheck.stepOf(argument) == SerialCheck.stepOf(other.argument);
+        }
+    }
+
+    /// The variant of a race of the last two of these requests. The earlier ones prepare it.
+    public static Variant ofRace(List<Sent> requests) {
+        Sent one = requests.get(requests.size() - 2);
+        Sent other = requests.getLast();
+        if (!one.isSameRequest(other)) {
+            return NONE;
+        }
+        if (requests.subList(0, requests.size() - 2).stream().anyMatch(one::isSameRequest)) {
             return AT_THE_LIMIT;
         }
-        if (!userOf(one).equals(userOf(other))) {
+        if (!userOf(one.argument).equals(userOf(other.argument))) {
             return TWO_USERS;
         }
-        return Objects.equals(one, other) ? IDENTICAL : DISTINCT;
+        return Objects.equals(one.argument, other.argument) ? IDENTICAL : DISTINCT;
     }
 
     private static Optional<?> userOf(@Nullable Object argument) {

@@ -4,6 +4,7 @@ import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
+import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.Result;
 import java.util.List;
@@ -22,6 +23,7 @@ final class EpisodeLog {
 
     long nanos;
     String key = "";
+    boolean hadAbort;
 
     /// @param status 0 for no response
     record Reply(int status, @Nullable Object body) {
@@ -81,6 +83,16 @@ final class EpisodeLog {
         }
     }
 
+    /// Ends the fault of the current episode.
+    void lift() {
+        log.nemesis(
+                new NemesisEvent.FaultLifted(
+                        ++nanos,
+                        new NemesisEvent.FaultRef(
+                                episodes + 1, "hold", "hold message", "message", ""),
+                        List.of()));
+    }
+
     void end(Purpose purpose, boolean wasStruck, Runnable reads) {
         long readsNanos = ++nanos;
         reads.run();
@@ -98,7 +110,8 @@ final class EpisodeLog {
                                 readsNanos,
                                 readsNanos,
                                 readsNanos,
-                                ++nanos)
+                                ++nanos,
+                                hadAbort)
                         .event());
     }
 

@@ -17,9 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -319,10 +321,211 @@ final class SerialCheckTest {
 
     @Test
     void aRequestThatFailedNeedNotCountButItsErrorIsNoted() {
-        PairResult result = result(race(500, 200, count(1)));
+        PairResult result = result(race(503, 200, count(1)));
 
         assertThat(result.hasPassed()).isTrue();
-        assertThat(result.notes()).singleElement().asString().contains("add got HTTP 500");
+        assertThat(result.notes()).singleElement().asString().contains("add got HTTP 503");
+    }
+
+    @Test
+    void aServerErrorOfARaceIsAFindingThatOneLineAccepts() {
+        Anomaly error = result(race(500, 200, count(1))).anomalies().getFirst();
+
+        assertThat(error.isConfirmed()).isTrue();
+        assertThat(error.damagesData()).isFalse();
+        assertThat(error.site().inWords()).isEqualTo("add + add (identical): server error");
+        assertThat(error.acceptingLine())
+                .isEqualTo("accept: {add + add (identical): 'server errors'}");
+        assertThat(lostBy(Exposure.ofSymptom(error.site().inWords()), later -> {})).isEmpty();
+
+        SerialCheckTest accepting = new SerialCheckTest();
+        accepting.accepted = Map.of("all", List.of("server errors"));
+        assertThat(accepting.result(accepting.race(500, 200, count(1))).accepted()).hasSize(1);
+    }
+
+    @Test
+    void wrongDataComesBeforeAServerError() {
+        assertThat(result(race(500, 200, count(7))).anomalies())
+                .map(Anomaly::field)
+                .containsExactly("item/count");
+    }
+
+    @Test
+    void anErrorAfterADeadlockIsANote() {
+        log.hadAbort = true;
+
+        assertThat(result(race(500, 200, count(1))).hasPassed()).isTrue();
+    }
+
+    @Test
+    void anErrorThatASerialOrderHasIsNoFinding() {
+        secondStatus = 500;
+
+        assertThat(result(race(500, 200, count(1))).hasPassed()).isTrue();
+    }
+
+    @Test
+    void aRequestThatGivesUpWaitingDuringTheHoldIsANote() {
+        Runnable timesOut =
+                () -> {
+                    log.send(
+                            "add",
+                            null,
+                            () -> {
+                                log.send(
+                                        "add",
+                                        null,
+                                        () -> {
+                                            log.nanos += EpisodeLog.SECOND / 4;
+                                            return Reply.of(500);
+                                        });
+                                log.lift();
+                                return Reply.of(200);
+                            });
+                    log.end(Purpose.RACE, true, () -> read(count(1)));
+                };
+
+        assertThat(result(timesOut).hasPassed()).isTrue();
+    }
+
+    private static Reply numbered(String name, LongStream numbers) {
+        return new Reply(200, numbers.mapToObj(number -> Map.of(name, number)).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, violated", "1800000000, valid"})
+    void numbersThatAreAlwaysDistinctMustStaySoUnlessTheyAreTimes(long first, String verdict) {
+        AtomicLong last = new AtomicLong(first);
+        serial = done -> numbered("n", LongStream.generate(last::incrementAndGet).limit(done));
+
+        assertThat(
+                        judge(
+                                        race(
+                                                200,
+                                                200,
+                                                numbered(
+                                                        "n",
+                                                        LongStream.of(first + 999, first + 999))))
+                                .verdict()
+                                .label())
+                .isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"901, valid", "903, violated"})
+    void anIdThatAlwaysRefersToARowMustStillDoSo(long current, String verdict) {
+        AtomicLong last = new AtomicLong();
+        serial =
+                done ->
+                        new Reply(
+                                200,
+                                done == 0
+                                        ? Map.of()
+                                        : Map.of(
+                                                "ids",
+                                                LongStream.generate(last::incrementAndGet)
+                                                        .limit(done)
+                                                        .boxed()
+                                                        .toList(),
+                                                "current",
+                                                last.get()));
+
+        assertThat(
+                        judge(
+                                        race(
+                                                200,
+                                                200,
+                                                new Reply(
+                                                        200,
+                                                        Map.of(
+                                                                "ids",
+                                                                List.of(901L, 902L),
+                                                                "current",
+                                                                current))))
+                                .verdict()
+                                .label())
+                .isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, valid", "1, violated"})
+    void aNumberThatAllKeysShareIsComparedByItsChange(long change, String verdict) {
+        AtomicLong total = new AtomicLong();
+        listed =
+                reply ->
+                        count(
+                                total.addAndGet(
+                                        new ObjectMapper()
+                                                .valueToTree(reply.body())
+                                                .path("count")
+                                                .asLong()));
+        inTurn(Purpose.WARM_UP, 0, count(0));
+
+        assertThat(judge(race(200, 200, count(change))).verdict().label()).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "id, 1, 3, valid",
+        "id, 1, 1, violated",
+        "id, 0, 1, violated",
+        "amount, 1, 3, violated"
+    })
+    void onlyTheNumbersOfRowsMayHaveAGap(String name, long one, long other, String verdict) {
+        serial = done -> numbered(name, LongStream.rangeClosed(1, done));
+
+        assertThat(
+                        judge(race(200, 200, numbered(name, LongStream.of(one, other))))
+                                .verdict()
+                                .label())
+                .isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, false", "5, true"})
+    void aRetryThatWasToldToWaitMayCompleteTheWorkLater(long later, boolean isAccused) {
+        serial = done -> count(10L * done);
+        List<String> keys = new ArrayList<>();
+        history(
+                serial.apply(2),
+                () -> {
+                    keys.add(log.key);
+                    retry(count(5), 429, count(5)).run();
+                });
+        for (String key : keys) {
+            log.begin(key);
+            log.send("add", null, () -> Reply.of(200));
+            log.end(Purpose.LATE_RETRY, false, () -> read(count(later)));
+        }
+
+        assertThat(check().judge(log.history()).verdict() instanceof Verdict.Violated)
+                .isEqualTo(isAccused);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "FAULT, 200, 0, lost update: after interrupted add",
+        "FAULT, 200, 1, 1 of 1 pairs",
+        "FAULT, 500, 0, 1 of 1 pairs",
+        "WITH_JOB, 200, 2, wrong state: in add + background job",
+        "STORE_CRASH, 200, 0, lost data",
+        "REPEAT, 200, 2, duplicate: after repeated add",
+        "REPEAT, 200, 1, 1 of 1 pairs"
+    })
+    void anAcknowledgedRequestCountsExactlyOnce(
+            Purpose purpose, int status, long count, String sentence) {
+        references();
+        for (int i = 0; i < rounds; i++) {
+            inTurn(Purpose.CONTROL, 1, count(1));
+            log.begin();
+            for (int copy = 0; copy < (purpose == Purpose.REPEAT ? 2 : 1); copy++) {
+                log.send("add", null, () -> Reply.of(status));
+            }
+            log.end(purpose, purpose != Purpose.REPEAT, () -> read(count(count)));
+        }
+        references();
+
+        assertThat(check().judge(log.history()).verdict().sentence()).startsWith(sentence);
     }
 
     @ParameterizedTest
@@ -411,7 +614,32 @@ final class SerialCheckTest {
     @Test
     void aPairThatFailsItsControlIsNotAccused() {
         assertNotCompared(
-                check().judge(history(count(7), race(200, 200, count(1)))), "ignore: [item/count]");
+                check().judge(history(count(7), race(200, 200, count(1)))),
+                "a delay alone changes all");
+    }
+
+    @Test
+    void aFieldThatOnlyAHoldChangesHidesNoOther() {
+        BiFunction<Long, Long, Reply> timed =
+                (count, millis) -> new Reply(200, Map.of("count", count, "millis", millis));
+        serial = done -> timed.apply((long) done, 0L);
+
+        assertThat(
+                        Anomaly.allIn(
+                                new Judgement(
+                                        List.of(
+                                                check().judge(
+                                                                history(
+                                                                        timed.apply(2L, 500L),
+                                                                        race(
+                                                                                200,
+                                                                                200,
+                                                                                timed.apply(
+                                                                                        1L,
+                                                                                        9L))))))))
+                .flatMap(Anomaly::rows)
+                .map(Anomaly.Row::field)
+                .containsExactly("item/count");
     }
 
     @Test

@@ -157,7 +157,10 @@ final class BugReport {
         RequestTemplates templates =
                 StoredJson.find(directory.requestTemplates(), RequestTemplates.class).orElse(null);
         List<Operation> culprits =
-                run.suspects().stream().sorted(Comparator.comparingInt(Operation::index)).toList();
+                run.suspects().stream()
+                        .distinct()
+                        .sorted(Comparator.comparingInt(Operation::index))
+                        .toList();
         if (templates == null || templates.operations().isEmpty() || culprits.isEmpty()) {
             return;
         }

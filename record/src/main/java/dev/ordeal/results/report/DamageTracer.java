@@ -49,7 +49,8 @@ final class DamageTracer {
     Damage trace() {
         Damage damage =
                 run.serialEpisode()
-                        .map(episode -> touching(episode.pair(), !episode.isRetry(), List.of()))
+                        .map(episode ->
+                                touching(episode.pair(), episode.purpose().isRace(), List.of()))
                         .or(() -> run.failureStreak().map(this::of))
                         .or(this::ofRows)
                         .or(this::ofOperations)

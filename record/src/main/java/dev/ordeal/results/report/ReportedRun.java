@@ -344,7 +344,7 @@ public final class ReportedRun {
     /// Whether experiments or the serial check have shown that one request must overtake another.
     boolean isRace() {
         return proof().filter(Proof::isOverlap).isPresent()
-                || serialEpisode().filter(episode -> !episode.isRetry()).isPresent();
+                || serialEpisode().filter(episode -> episode.purpose().isRace()).isPresent();
     }
 
     /// The operations of the tested episode, or else those that touched the evidence.

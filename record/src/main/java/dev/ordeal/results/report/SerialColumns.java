@@ -29,10 +29,10 @@ record SerialColumns(String caption, List<String> heads, List<List<String>> rows
     private static SerialColumns of(Anomaly anomaly) {
         int more = anomaly.rows().size() - MAX_ROWS;
         return new SerialColumns(
-                "%s, with %s; seen on %s%s"
+                "%s%s; seen on %s%s"
                         .formatted(
                                 anomaly.pairWithVariant(),
-                                anomaly.fault(),
+                                anomaly.fault().isEmpty() ? "" : ", with " + anomaly.fault(),
                                 Descriptions.plural(anomaly.keys().size(), "key"),
                                 more > 0
                                         ? "; verdict.json has "
@@ -43,7 +43,10 @@ record SerialColumns(String caption, List<String> heads, List<List<String>> rows
                         .limit(MAX_ROWS)
                         .map(row -> prepend(row.field(), row.cells()))
                         .toList(),
-                "To tolerate it, add under serial:  " + anomaly.acceptingLine());
+                (anomaly.kind() == Anomaly.Kind.LOST_DATA
+                                ? "To tolerate it, add:  "
+                                : "To tolerate it, add under serial:  ")
+                        + anomaly.acceptingLine());
     }
 
     private static List<String> prepend(String first, List<String> cells) {

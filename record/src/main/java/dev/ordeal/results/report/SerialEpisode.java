@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 /// The episode of the serial check that a report shows: two requests and their one fault. The other episodes of the run repeat it on other
 /// keys, or are the references with which it was compared.
 ///
-/// @param pair a request and the one that overtook it, or its retry
+/// @param pair a request and the one that overtook it, or its retry. A single request is there twice
 record SerialEpisode(
-        Anomaly anomaly, List<Operation> pair, Timeline.Strike strike, boolean isRetry) {
+        Anomaly anomaly, List<Operation> pair, Timeline.Strike strike, Purpose purpose) {
     /// Empty unless the first violation is one of the serial check.
     static Optional<SerialEpisode> of(ReportedRun run, Judgement judgement) {
         if (!judgement.violated().getFirst().check().equals(SerialCheck.NAME)) {
@@ -43,14 +43,27 @@ record SerialEpisode(
                                                 anomaly,
                                                 pair,
                                                 strike,
-                                                episode.purpose().equals(Purpose.RETRY.label()))))
+                                                Purpose.ofLabel(episode.purpose())
+                                                        .orElse(Purpose.RACE))))
                 .findFirst();
+    }
+
+    boolean isRetry() {
+        return purpose == Purpose.RETRY;
     }
 
     /// The check has put its fault at this one call, so it knows no window.
     String claim() {
         String first = code(pair.getFirst().f());
-        if (isRetry) {
+        if (purpose.hasSingleRequest()) {
+            return "It fails if %s %s. Without that, it does not."
+                    .formatted(
+                            FaultWords.condition(strike),
+                            strike.trigger().isEmpty()
+                                    ? "around the answer to " + first
+                                    : Proof.moment(strike));
+        }
+        if (isRetry()) {
             return "It fails if %s%s, and %s is sent again. Without that fault, it does not."
                     .formatted(
                             FaultWords.condition(strike),
@@ -61,13 +74,18 @@ record SerialEpisode(
         return "It fails if %s runs while %s is held up %s. One after the other, it does not."
                 .formatted(
                         (isSameKind ? "a second " : "") + code(pair.getLast().f()),
-                        isSameKind ? "the first" : first,
+                        (purpose == Purpose.JOB_RACE ? "the job of " : "")
+                                + (isSameKind ? "the first" : first),
                         Proof.moment(strike));
     }
 
     String basis() {
-        return "Tested by the serial check: it failed on %s, and never with the same requests one after the other. The fault was not moved to find a window."
-                .formatted(Descriptions.plural(anomaly.keys().size(), "key"));
+        return "Tested by the serial check: it failed on %s, and never %s. The fault was not moved to find a window."
+                .formatted(
+                        Descriptions.plural(anomaly.keys().size(), "key"),
+                        purpose.hasSingleRequest()
+                                ? "without the fault"
+                                : "with the same requests one after the other");
     }
 
     /// The names in the paths of the fields that differ, such as `orders` and `seat`.

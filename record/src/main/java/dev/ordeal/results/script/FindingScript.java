@@ -1,12 +1,15 @@
 package dev.ordeal.results.script;
 
+import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.declared.RequestTemplates;
 import dev.ordeal.checker.declared.RequestTemplates.Step;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.serial.Anomaly;
+import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.SerialCheck;
+import dev.ordeal.checker.serial.SerialKeys;
 import dev.ordeal.results.record.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,13 +84,17 @@ public final class FindingScript {
     private List<String> write() {
         List<Operation> preparing = preparing();
         List<Operation> reads = reads();
-        clients.prepare(Stream.of(preparing, found.culprits, reads).flatMap(List::stream).toList());
+        clients.prepare(
+                Stream.of(preparing, found.culprits, sequel(), reads)
+                        .flatMap(List::stream)
+                        .toList());
         if (found.isRace) {
             addRace(preparing, reads);
         } else {
             List<TableQuery> queries = beginQueries();
             Stream.concat(preparing.stream(), found.culprits.stream()).forEach(this::addShown);
             addPause();
+            sequel().forEach(this::addShown);
             reads.forEach(this::addShown);
             queries.forEach(query ->
                     commands.lines.add(
@@ -101,6 +108,10 @@ public final class FindingScript {
         return found.culprits.stream()
                 .map(Operation::key)
                 .filter(Objects::nonNull)
+                .flatMap(key ->
+                        SerialKeys.isKey(key.toString())
+                                ? Stream.of(key, SerialKeys.secondKey(key.toString()))
+                                : Stream.of(key))
                 .distinct()
                 .toList();
     }
@@ -124,6 +135,25 @@ public final class FindingScript {
                 .toList();
     }
 
+    /// The requests of a serial race that come after its pair, and before its reads.
+    private List<Operation> sequel() {
+        return EpisodeRecord.allIn(history).stream()
+                .filter(episode ->
+                        Purpose.ofLabel(episode.purpose()).filter(Purpose::isRace).isPresent()
+                                && keys().contains(episode.key()))
+                .flatMap(episode -> episode.reads(history).stream())
+                .filter(operation ->
+                        keys().contains(operation.key())
+                                && templates.operations().containsKey(operation.f()))
+                .filter(operation ->
+                        found.anomaly != null
+                                && found.anomaly
+                                        .headings()
+                                        .getLast()
+                                        .matches(".*, then " + operation.f() + "(#\\d+)?"))
+                .toList();
+    }
+
     /// The last one of each kind.
     private List<Operation> reads() {
         Stream<Operation> candidates =
@@ -135,7 +165,9 @@ public final class FindingScript {
                 .filter(read ->
                         read.index() > found.culprits.getFirst().index()
                                 && !found.culprits.contains(read))
-                .collect(Collectors.toMap(Operation::f, read -> read, (earlier, later) -> later))
+                .collect(
+                        Collectors.toMap(
+                                FindingScript::nameOf, read -> read, (earlier, later) -> later))
                 .values()
                 .stream()
                 .sorted(Comparator.comparingInt(Operation::index))
@@ -146,13 +178,18 @@ public final class FindingScript {
         return Stream.ofNullable(found.anomaly)
                 .flatMap(anomaly -> anomaly.rows().stream())
                 .map(Anomaly.Row::field)
-                .filter(path -> !path.equals(SerialCheck.ANSWERS))
+                .filter(path ->
+                        !List.of(SerialCheck.ANSWERS, SerialCheck.SERVER_ERRORS).contains(path))
                 .distinct()
                 .limit(MAX_FIELDS);
     }
 
     private static boolean isOf(String path, Operation read) {
-        return (path + "/").startsWith(read.f() + "/");
+        return (path + "/").startsWith(nameOf(read) + "/");
+    }
+
+    private static String nameOf(Operation read) {
+        return SerialKeys.nameOfRead(read.f(), String.valueOf(read.key()));
     }
 
     private void add(Operation operation, String response) {
@@ -218,6 +255,7 @@ public final class FindingScript {
         commands.lines.add(
                 "case $1 in ab) a; b ;; ba) b; a ;; *) a & { sleep \"$1\"; b; } & wait ;; esac");
         addPause();
+        sequel().forEach(operation -> add(operation, "last"));
         Word result =
                 new Word().expansion(answers.getFirst()).text(" and ").expansion(answers.getLast());
         List<String> compared = new ArrayList<>();
@@ -241,7 +279,7 @@ public final class FindingScript {
             }
             for (String path : paths) {
                 String pointer =
-                        steps.getFirst().reading().result() + path.substring(read.f().length());
+                        steps.getFirst().reading().result() + path.substring(nameOf(read).length());
                 result.text("; " + Secrets.KNOWN.masked(path) + ": ")
                         .expansion(
                                 "$(field %s %s)"

@@ -170,7 +170,18 @@ final class ScriptClients {
         } else if (operation.argument() != null) {
             values.put("value", value("value", operation.argument()));
         }
+        values.putIfAbsent("uuid", uuidOf(operation));
         return values;
+    }
+
+    /// Each attempt has its own. `n` has six digits.
+    private Value uuidOf(Operation operation) {
+        Object value =
+                operation.argument() instanceof Map<?, ?> fields
+                        ? fields.get("value")
+                        : operation.argument();
+        String uuid = SerialKeys.uuid(operation.f(), String.valueOf(operation.key()), value);
+        return new Value.Plain(repeats ? "${n}" + uuid.substring(6) : uuid, true);
     }
 
     private Value value(String name, @Nullable Object drawn) {

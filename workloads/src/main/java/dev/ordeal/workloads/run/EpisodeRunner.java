@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.EpisodeRecord.Ending;
+import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.SerialKeys;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Strike;
@@ -103,6 +104,7 @@ final class EpisodeRunner {
         private String problem = "";
         private boolean reached;
         private boolean opensKey;
+        private long earlierAborts;
         private long beginNanos;
         private long requestsNanos;
         private long recoveryNanos;
@@ -116,6 +118,7 @@ final class EpisodeRunner {
 
         CompletableFuture<Optional<String>> run() {
             beginNanos = recorder.now();
+            earlierAborts = cluster.abortedTransactions();
             opensKey = !keysOfRun.contains(episode.key()) && !openedKeys.contains(episode.key());
             CompletableFuture<Optional<String>> opened =
                     opensKey
@@ -264,7 +267,8 @@ final class EpisodeRunner {
                                     orElse(recoveryNanos, now),
                                     orElse(afterNanos, now),
                                     orElse(readsNanos, now),
-                                    now)
+                                    now,
+                                    isRace() && cluster.abortedTransactions() > earlierAborts)
                             .event());
             boolean isBroken =
                     ending == Ending.NOT_RECOVERED
@@ -279,6 +283,10 @@ final class EpisodeRunner {
             return isBroken
                     ? Optional.of("the system did not recover from " + last + ": " + problem)
                     : Optional.empty();
+        }
+
+        private boolean isRace() {
+            return Purpose.ofLabel(episode.purpose()).filter(Purpose::isRace).isPresent();
         }
 
         private static long orElse(long nanos, long ifNever) {

@@ -107,6 +107,8 @@ public record DescribedWorkload(String name, @Nullable OwnLoad load, int keyCoun
                 ? List.of()
                 : kinds.stream()
                         .map(kind -> operation(kind, key, kind.name() + "-" + key, random))
+                        .map(drawn ->
+                                SerialKeys.isKey(key) ? SerialValues.of(drawn, kinds, 0) : drawn)
                         .toList();
     }
 

@@ -37,6 +37,9 @@ public record Account(
         HIDDEN,
         /// A request that has no call after which to interrupt it.
         NOT_INTERRUPTED,
+        /// What the serial check has no experiments for.
+        LEFT_OUT,
+
         /// Something unusual that leaves no damage.
         NOTE
     }

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// The only memory of what a search has done, and has left to do. Planners add experiments, choose their order and report their results.
-/// Nothing is ever removed.
+/// No experiment is ever removed.
 ///
 /// ```
 /// pending --> passed | not comparable | violated
@@ -65,6 +65,11 @@ public final class ExperimentList {
         State state = earlier.of(id).passes() > 0 ? State.PASSED : State.PENDING;
         experiments.putIfAbsent(
                 id, new ListedExperiment(id, kind, subject, operations, state, "", 0, 0, 0));
+    }
+
+    /// Takes back the entry that stood for a request which could not be compared, when a later survey has found experiments for it.
+    public void replace(String id) {
+        experiments.remove(id);
     }
 
     public ListedExperiment get(String id) {

@@ -25,6 +25,10 @@ public record ListedExperiment(
     public enum Kind {
         RACE,
         RETRY,
+
+        /// A fault after which the serial check compares the data of a request that was acknowledged.
+        COMPARED_FAULT,
+
         /// A fault at an event, in the first pass.
         FAULT,
         /// The same for the less promising combinations.
@@ -50,7 +54,7 @@ public record ListedExperiment(
     }
 
     public boolean belongsToSerialCheck() {
-        return kind == Kind.RACE || kind == Kind.RETRY;
+        return kind == Kind.RACE || kind == Kind.RETRY || kind == Kind.COMPARED_FAULT;
     }
 
     ListedExperiment in(State other, String why) {

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.search.guided;
 
 import dev.ordeal.nemesis.cluster.DiskKind;
+import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.Scenario;
@@ -303,7 +304,10 @@ final class ApplicationPlanner {
     }
 
     Scenario planOf(SerialSearch.Turn turn) {
-        return Survey.withEpisodes(swarm.calmSupply(), turn.episodes());
+        Scenario plan = Survey.withEpisodes(swarm.calmSupply(), turn.episodes());
+        return plan.plan().needs(Control.POWER)
+                ? plan.withDisk(Objects.requireNonNullElse(space.disk(), DiskKind.STRICT))
+                : plan;
     }
 
     /// See [Crowds#narrow].

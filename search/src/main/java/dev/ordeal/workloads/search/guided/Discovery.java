@@ -70,7 +70,8 @@ public record Discovery(
                 found instanceof Confirmed recorded
                         ? headline(
                                 Summary.withoutRows(violation.sentence(), violation.judgement()),
-                                withoutPower(recorded))
+                                withoutPower(recorded),
+                                anomaly)
                         : violation.sentence(),
                 found instanceof Confirmed confirmed ? confirmed.directory().path().toString() : "",
                 cpuSeconds,
@@ -116,7 +117,12 @@ public record Discovery(
     }
 
     /// Many teams accept what a power failure does to one service, such as a cache, so the headline tells them how to say that.
-    private static String headline(String sentence, List<String> withoutPower) {
+    private static String headline(
+            String sentence, List<String> withoutPower, Optional<Anomaly> anomaly) {
+        if (anomaly.filter(serial -> serial.kind() == Anomaly.Kind.LOST_DATA).isPresent()) {
+            return "%s (if you accept that, write  %s)"
+                    .formatted(sentence, anomaly.get().acceptingLine());
+        }
         return withoutPower.size() != 1
                 ? sentence
                 : "after a power failure of %1$s: %2$s (if you accept that, write  tolerates: {\"power:%1$s\": false})"

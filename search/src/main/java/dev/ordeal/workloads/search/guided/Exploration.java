@@ -168,6 +168,8 @@ public final class Exploration {
             nextIndex = plans.tries(); // Cancelled tries run again.
         }
 
+        plans.serial().ifPresent(SerialSearch::endTries);
+        confirmAnomalies();
         writePage(true);
         return summary();
     }
@@ -376,7 +378,7 @@ public final class Exploration {
         journal.append(line);
         learn(line);
         plans.application().ifPresent(estimate::tick);
-        if (awaitedSurvey) {
+        if (awaitedSurvey && plans.serial().filter(SerialSearch::awaitsSurvey).isEmpty()) {
             Stream.ofNullable(bounds().serial())
                     .flatMap(serial -> serial.gapsInWords().stream())
                     .forEach(listener::note);

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 record SummaryRows(SearchSummary summary, int maxPerTopic) {
     static final int MAX_ON_SCREEN = 3;
     private static final int MAX_NAMES = 8;
-    private static final List<Kind> KINDS = List.of(Kind.RACE, Kind.RETRY, Kind.FAULT);
+    private static final List<Kind> KINDS =
+            List.of(Kind.RACE, Kind.RETRY, Kind.COMPARED_FAULT, Kind.FAULT);
 
     List<String> lines() {
         List<String> lines = new ArrayList<>();
@@ -105,6 +106,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
         return switch (kind) {
             case RACE -> "Races";
             case RETRY -> "Retries";
+            case COMPARED_FAULT -> "Compared faults";
             case FAULT -> "First pass";
             case FURTHER_FAULT -> "Later passes";
         };
@@ -175,7 +177,9 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                                 names("retries of ", untriedOperations(Kind.RETRY)),
                                 names(
                                         "a retry after a crash within ",
-                                        account.remarksOn(Topic.NOT_INTERRUPTED)))
+                                        account.remarksOn(Topic.NOT_INTERRUPTED)),
+                                Optional.of(String.join("; ", account.remarksOn(Topic.LEFT_OUT)))
+                                        .filter(text -> !text.isEmpty()))
                         .flatMap(Optional::stream)
                         .toList();
         return Optional.of("Not tried at all: " + String.join("; ", parts))

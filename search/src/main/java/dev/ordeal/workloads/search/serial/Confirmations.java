@@ -33,8 +33,12 @@ record Confirmations(ExperimentList list, Map<String, Interference> interference
     /// The first shares its run with other pairings, which may spoil it. The second does not.
     private static final int MAX_ATTEMPTS = 2;
 
-    Optional<SerialTry> next(RequestSupply supply) {
-        List<Sighting> due = due();
+    /// @param defersTolerable whether races are still to come, which could find something graver than an error or a store's loss of data
+    Optional<SerialTry> next(RequestSupply supply, boolean defersTolerable) {
+        List<Sighting> due =
+                due().stream()
+                        .filter(seen -> !(defersTolerable && seen.anomaly().mayBeTolerated()))
+                        .toList();
         if (due.isEmpty()) {
             return Optional.empty();
         }
@@ -60,7 +64,7 @@ record Confirmations(ExperimentList list, Map<String, Interference> interference
     }
 
     private static boolean fits(List<Interference> batch) {
-        return batch.getFirst().pairing().isRetry()
+        return batch.getFirst().purpose().needsRecovery()
                 ? batch.size() <= RETRIES_PER_RUN
                 : SerialTry.sizeOfConfirmation(batch) <= EPISODES_PER_RUN;
     }
@@ -205,23 +209,37 @@ record Confirmations(ExperimentList list, Map<String, Interference> interference
     }
 
     /// Dismisses those of them whose pair has been compared at all of today's calls. A fix may have left no call at which to strike.
-    void dismissReplaced() {
+    ///
+    /// @param uncompared the requests that have no experiments, with the reasons
+    void dismissReplaced(Map<String, String> uncompared) {
         for (Sighting open : withoutExperiment()) {
-            Optional<ListedExperiment> missing =
+            String pair = open.anomaly().pair();
+            List<ListedExperiment> today =
                     interferences.keySet().stream()
                             .map(list::get)
-                            .filter(experiment ->
-                                    experiment.subject().equals(open.anomaly().pair()))
-                            .filter(experiment ->
-                                    experiment.state() == State.PENDING
-                                            || experiment.state() == State.NOT_COMPARABLE)
+                            .filter(experiment -> experiment.subject().equals(pair))
+                            .toList();
+            Optional<String> obstacle =
+                    Stream.concat(
+                                    today.stream()
+                                            .filter(experiment ->
+                                                    experiment.state() == State.PENDING
+                                                            || experiment.state()
+                                                                    == State.NOT_COMPARABLE)
+                                            .map(ListedExperiment::reason),
+                                    Stream.of(pair.split(" "))
+                                            .flatMap(word ->
+                                                    Stream.ofNullable(uncompared.get(word))))
                             .findFirst();
             list.update(
-                    missing.isPresent()
-                            ? open.with(Status.UNCONFIRMED, missing.get().reason())
-                            : open.with(
-                                    Status.DISMISSED,
-                                    "it is from an earlier build or release, and its pair has no experiment left to run today"));
+                    obstacle.map(why -> open.with(Status.UNCONFIRMED, why))
+                            .orElseGet(() ->
+                                    open.with(
+                                            Status.DISMISSED,
+                                            "it is from an earlier build or release, and "
+                                                    + (today.isEmpty()
+                                                            ? "could not be repeated: its pair has no experiment today"
+                                                            : "its pair has been compared at all of today's calls"))));
         }
     }
 

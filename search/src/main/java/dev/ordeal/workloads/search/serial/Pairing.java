@@ -1,36 +1,135 @@
 package dev.ordeal.workloads.search.serial;
 
+import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.checker.serial.Variant;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.workloads.plan.Episode.Disruption;
 import dev.ordeal.workloads.plan.Episode.Request;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Two requests to overlap after the same preparation, or one to interrupt and send again. All have the common key of the check.
+/// Two requests to overlap after the same preparation, or one request, which is then both `a` and `b`. All have the common key of the check.
 ///
+/// @param purpose [Purpose#RACE] for all races
 /// @param name as the check calls the pair. Several pairings may have the same one, with other users or another preparation
-record Pairing(String name, List<Request> preparation, Request a, Request b, boolean isRetry) {
-    /// The serial executions that the check compares with, each after the preparation.
-    List<List<Request>> sequences() {
-        return List.of(then(), then(a), then(b), then(a, b), then(b, a));
+/// @param detail tells it from the others with its name and variant; often empty
+/// @param sequel sent after the pair, just before the reads
+/// @param jobOrders what a confirmation needs beside the references
+record Pairing(
+        Purpose purpose,
+        String name,
+        String detail,
+        List<Request> preparation,
+        Request a,
+        Request b,
+        List<Request> sequel,
+        List<JobOrder> jobOrders) {
+    /// Runs a job as a whole at another place than the references do.
+    ///
+    /// @param isOfB whether it is the job of the second request
+    /// @param hold before its first call; null for none. Two requests then follow each other at once, and a single one waits for a slow job
+    record JobOrder(boolean isOfB, @Nullable Disruption hold) {}
+
+    /// The requests of one serial execution.
+    record Sequence(List<Request> requests, List<Request> sequel) {
+        Sequence(List<Request> requests) {
+            this(requests, List.of());
+        }
+
+        /// The check does not care which client has sent a request.
+        List<List<Operation>> operations() {
+            return Stream.of(requests, sequel)
+                    .map(part -> part.stream().map(Request::operation).toList())
+                    .toList();
+        }
     }
 
-    List<Request> then(Request... requests) {
-        return Stream.concat(preparation.stream(), Stream.of(requests)).toList();
+    /// @param fault in words; only the name of the crash of a store needs it
+    static Pairing single(
+            Purpose purpose, List<Request> preparation, Request request, String fault) {
+        String name = nameOf(request);
+        return new Pairing(
+                purpose,
+                SerialCheck.testName(purpose, name, name, fault),
+                purpose == Purpose.FAULT || purpose == Purpose.STORE_CRASH ? "after " + name : "",
+                preparation,
+                request,
+                request,
+                List.of(),
+                List.of());
+    }
+
+    static Pairing race(List<Request> preparation, Request a, Request b) {
+        return new Pairing(
+                Purpose.RACE,
+                SerialCheck.pairName(nameOf(a), nameOf(b)),
+                "",
+                preparation,
+                a,
+                b,
+                List.of(),
+                List.of());
+    }
+
+    private static String nameOf(Request request) {
+        return SerialCheck.requestName(
+                request.operation().f(), SerialCheck.stepOf(request.operation().argument()));
+    }
+
+    Pairing withDetail(String more) {
+        return new Pairing(
+                purpose, name, (detail + " " + more).strip(), preparation, a, b, sequel, jobOrders);
+    }
+
+    Pairing followedBy(List<Request> requests) {
+        return requests.isEmpty()
+                ? this
+                : new Pairing(purpose, name, detail, preparation, a, b, requests, jobOrders)
+                        .withDetail("then " + nameOf(requests.getLast()));
+    }
+
+    Pairing withJobOrders(List<JobOrder> orders) {
+        return new Pairing(purpose, name, detail, preparation, a, b, sequel, orders);
+    }
+
+    boolean isRace() {
+        return purpose == Purpose.RACE;
+    }
+
+    boolean isRetry() {
+        return purpose == Purpose.RETRY;
+    }
+
+    /// Whether its request is sent while a job is held that something else has started.
+    boolean overtakesOtherJob() {
+        return purpose == Purpose.WITH_JOB && !jobOrders.isEmpty();
+    }
+
+    boolean awaitsSlowJob() {
+        return !isRace() && jobOrders.stream().anyMatch(order -> order.hold == null);
+    }
+
+    /// The serial executions that the check compares with.
+    List<Sequence> sequences() {
+        return isRace() || isRetry()
+                ? List.of(then(), then(a), then(b), then(a, b), then(b, a))
+                : List.of(then(), then(a));
+    }
+
+    Sequence then(Request... requests) {
+        return new Sequence(
+                Stream.concat(preparation.stream(), Stream.of(requests)).toList(), sequel);
     }
 
     Variant variant() {
-        return isRetry || !isSameRequest(a, b)
-                ? Variant.NONE
-                : Variant.of(
-                        preparation.stream().anyMatch(earlier -> isSameRequest(earlier, a)),
-                        a.operation().argument(),
-                        b.operation().argument());
-    }
-
-    private static boolean isSameRequest(Request one, Request other) {
-        return one.operation().f().equals(other.operation().f())
-                && SerialCheck.stepOf(one.operation().argument())
-                        == SerialCheck.stepOf(other.operation().argument());
+        return isRace()
+                ? Variant.ofRace(
+                        then(a, b).requests.stream()
+                                .map(Request::operation)
+                                .map(sent -> new Variant.Sent(sent.f(), sent.argument()))
+                                .toList())
+                : Variant.NONE;
     }
 }

@@ -8,13 +8,16 @@ import dev.ordeal.workloads.plan.Episode.Request;
 import dev.ordeal.workloads.plan.FreshKeys;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.workload.DescribedWorkload;
+import dev.ordeal.workloads.workload.SerialValues;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Makes the requests of serial episodes, on the common key. The same copy of an operation always has the same drawn values.
 final class RequestSupply {
@@ -26,12 +29,15 @@ final class RequestSupply {
     /// Most rate limits count the requests of a minute.
     static final long PACED_NANOS = 61_000_000_000L;
 
+    private static final long JOB_MARGIN_NANOS = 50_000_000L;
+
     final SerialCheck check;
     final RowReads rows;
     private final DescribedWorkload workload;
     private final long seed;
     private final List<String> operations;
     private boolean isPaced;
+    private long gapNanos;
 
     /// One execution of an operation. Its steps share their values.
     ///
@@ -46,6 +52,9 @@ final class RequestSupply {
         static final Copy FIRST_BESIDE = new Copy(0, 1, false);
 
         static final Copy SECOND_BESIDE = new Copy(1, 0, false);
+
+        /// For a request that another one needs before it does anything.
+        static final Copy ENABLING = repetition(MAX_REPETITIONS);
 
         static Copy repetition(int index) {
             return new Copy(2 + index, index % 2, false);
@@ -68,12 +77,15 @@ final class RequestSupply {
                                 + operations.indexOf(request.operation()) % OPERATIONS
                                 + 1
                         : 2 * OPERATIONS + copy.number;
-        Operation drawn =
-                FreshKeys.withValue(
-                        workload.ofKind(
-                                request.operation(), SerialKeys.COMMON_KEY, seed + " " + role),
-                        SerialKeys.value(SerialKeys.COMMON_KEY, role));
+        Optional<Operation> read =
+                workload.finalReads(SerialKeys.COMMON_KEY).stream()
+                        .filter(each -> each.f().equals(request.operation()))
+                        .findFirst();
+        Operation drawn = read.orElseGet(() -> draw(request.operation(), role));
         Map<String, Object> marks = new LinkedHashMap<>();
+        if (read.isPresent()) {
+            marks.put(SerialCheck.AS_REQUEST, 1L);
+        }
         if (request.step() > 0) {
             marks.put(SerialCheck.ONLY_STEP, (long) request.step());
             marks.put(SerialCheck.FLOW, (long) role);
@@ -82,6 +94,14 @@ final class RequestSupply {
             marks.put(SerialCheck.AS_USER, copy.isOtherUser ? 2L : 1L);
         }
         return new Request(copy.client, marked(drawn, marks));
+    }
+
+    private Operation draw(String operation, int role) {
+        Operation drawn = workload.ofKind(operation, SerialKeys.COMMON_KEY, seed + " " + role);
+        return SerialValues.of(
+                FreshKeys.withValue(drawn, SerialKeys.value(SerialKeys.COMMON_KEY, role)),
+                workload.own().orElseThrow().load(),
+                role);
     }
 
     private static Operation marked(Operation operation, Map<String, Object> marks) {
@@ -124,9 +144,27 @@ final class RequestSupply {
 
     /// The operations with `at: end`. They go through one client, so they are always those of the same user.
     List<Request> reads() {
-        return workload.finalReads(SerialKeys.COMMON_KEY).stream()
+        return Stream.concat(Stream.of(SerialKeys.COMMON_KEY), secondKey())
+                .flatMap(key -> workload.finalReads(key).stream())
                 .map(read -> new Request(0, read))
                 .toList();
+    }
+
+    /// The runner only opens the first key of an episode.
+    List<Request> openingsOfSecondKey() {
+        return secondKey()
+                .flatMap(key -> workload.openings(key).stream())
+                .map(opening -> new Request(0, opening))
+                .toList();
+    }
+
+    private Stream<String> secondKey() {
+        boolean isDrawn =
+                workload.own().orElseThrow().load().stream()
+                        .filter(kind -> operations.contains(kind.name()))
+                        .flatMap(kind -> kind.values().values().stream())
+                        .anyMatch(OwnLoad.Drawn.OtherKey.class::isInstance);
+        return Stream.of(SerialKeys.secondKey(SerialKeys.COMMON_KEY)).filter(key -> isDrawn);
     }
 
     List<Request> stubReads() {
@@ -151,6 +189,21 @@ final class RequestSupply {
         return Math.max(isPaced ? PACED_NANOS : 0, workload.own().orElseThrow().settle().toNanos());
     }
 
+    /// The pause before each request that must not overlap the job of the one before.
+    long gapNanos() {
+        return gapNanos;
+    }
+
+    /// Lets all further episodes wait for jobs that end so long after their requests. Nothing changes for 0.
+    void awaitJobs(long jobNanos) {
+        gapNanos =
+                Math.max(
+                        gapNanos,
+                        jobNanos == 0
+                                ? 0
+                                : Math.min(settleNanos(), 2 * jobNanos + JOB_MARGIN_NANOS));
+    }
+
     /// Lets all further episodes wait for a rate limit.
     ///
     /// @return false if they already do
@@ -160,16 +213,28 @@ final class RequestSupply {
         return !wasPaced;
     }
 
-    /// The same request for another key.
+    /// The same request for the key of another episode, without its delay.
     static Request moved(Request request, String key) {
         Operation operation = request.operation();
         String from = operation.requiredKey();
-        Object argument = operation.argument();
-        Object value = argument instanceof Map<?, ?> fields ? fields.get(OwnLoad.VALUE) : argument;
-        Operation onKey = new Operation(operation.f(), key, argument);
-        return request.with(
-                value instanceof String text
-                        ? FreshKeys.withValue(onKey, SerialKeys.renamed(text, from, key))
-                        : onKey);
+        return new Request(
+                request.client(),
+                new Operation(
+                        operation.f(),
+                        SerialKeys.renamed(from, from, key),
+                        renamed(operation.argument(), from, key)));
+    }
+
+    private static @Nullable Object renamed(@Nullable Object value, String from, String to) {
+        return switch (value) {
+            case String text -> SerialKeys.renamed(text, from, to);
+            case Long number -> Long.valueOf(SerialKeys.renamed(number.toString(), from, to));
+            case Map<?, ?> fields -> {
+                Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
+                fields.forEach((name, field) -> copy.put(name, renamed(field, from, to)));
+                yield copy;
+            }
+            case null, default -> value;
+        };
     }
 }

@@ -3,242 +3,297 @@ package dev.ordeal.workloads.search.serial;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.checker.serial.SerialCheck.Request;
 import dev.ordeal.workloads.plan.Episode;
+import dev.ordeal.workloads.search.serial.Pairing.Sequence;
 import dev.ordeal.workloads.search.serial.RequestSupply.Copy;
 import dev.ordeal.workloads.search.serial.SerialLesson.Sample;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// The first serial try, which sends each request alone, and the pairings that follow from it.
+/// The serial tries that send each request alone. The first sends them on fresh keys. Those that do nothing there, such as a restore, get
+/// another try after each of the others, for as long as that puts one more to work.
 final class RequestSurvey {
-    final SerialTry planned;
+    /// A request, and what it does.
+    ///
+    /// @param enablers the requests after each of which it works; empty if it needs none
+    /// @param enabling what has to be sent first, for the first of these
+    record Surveyed(
+            Request request,
+            Sample sample,
+            List<Request> enablers,
+            List<Episode.Request> enabling) {
+        StrikePoints trace() {
+            return sample.trace();
+        }
 
-    /// Why a request is not paired.
-    final Map<Request, String> unpaired = new LinkedHashMap<>();
+        Footprint footprint() {
+            return sample.trace().footprint();
+        }
 
-    /// The requests that were seen to change nothing.
-    final List<Request> harmless = new ArrayList<>();
+        List<String> changedReads() {
+            return sample.effect().changedReads();
+        }
+    }
 
     private final RequestSupply supply;
-    private final Interferences faults;
     private final List<Request> requests;
     private final Map<Request, String> keysOfOtherUser = new HashMap<>();
     private final Map<Request, String> keysOfRepetitions = new HashMap<>();
-    private final Map<Request, Sample> samples = new LinkedHashMap<>();
-    private Map<String, Integer> successes = Map.of();
-    private boolean hasLearned;
+    private final Map<Request, Surveyed> surveyed = new LinkedHashMap<>();
 
-    RequestSurvey(RequestSupply supply, Interferences faults) {
+    /// Null when the survey is over.
+    private @Nullable SerialTry planned;
+
+    /// Those after which the planned try sends the idle requests; empty in the first one.
+    private List<Surveyed> enablers = List.of();
+
+    private SerialLesson first = SerialLesson.NONE;
+    private boolean hasRepeated;
+
+    RequestSurvey(RequestSupply supply) {
         this.supply = supply;
-        this.faults = faults;
-        requests =
-                supply.check.requests().stream()
-                        .filter(request -> request.kind() != Request.Kind.READ)
-                        .toList();
-        planned = new SerialTry(supply);
-        requests.forEach(request -> planned.addWarmUp(supply.upTo(request, Copy.FIRST)));
-        List<List<Episode.Request>> sequences =
-                requests.stream()
-                        .flatMap(request ->
-                                Stream.of(
-                                        supply.preparing(request, Copy.FIRST),
-                                        supply.upTo(request, Copy.FIRST)))
-                        .toList();
-        planned.addReferences(sequences);
-        planned.addReferences(sequences);
-        planned.readAgainAfter(supply.check.settleTime(false));
+        requests = supply.check.requests();
+        if (requests.stream().anyMatch(request -> !request.reads())) {
+            planned = onFreshKeys();
+        }
+    }
+
+    private SerialTry onFreshKeys() {
+        SerialTry survey = SerialTry.survey(supply);
+        List<Request> changing = requests.stream().filter(request -> !request.reads()).toList();
+        changing.forEach(request -> survey.addWarmUp(supply.upTo(request, Copy.FIRST)));
+        addReferences(survey, requests.stream().map(request -> supply.upTo(request, Copy.FIRST)));
         // These come last, because they may use up a quota.
-        for (Request request : requests) {
+        for (Request request : changing) {
             if (supply.check.hasLogins()) {
                 keysOfOtherUser.put(
-                        request, planned.addWarmUp(supply.upTo(request, Copy.OF_OTHER_USER)));
+                        request, survey.addWarmUp(supply.upTo(request, Copy.OF_OTHER_USER)));
             }
             keysOfRepetitions.put(
                     request,
-                    planned.addWarmUp(supply.repeated(request, RequestSupply.MAX_REPETITIONS)));
+                    survey.addWarmUp(supply.repeated(request, RequestSupply.MAX_REPETITIONS)));
         }
+        return survey;
+    }
+
+    private SerialTry afterEnablers() {
+        SerialTry survey = SerialTry.survey(supply);
+        enablers.forEach(enabler -> survey.addWarmUp(enabling(enabler)));
+        addReferences(
+                survey,
+                idle().stream()
+                        .flatMap(request ->
+                                enablers.stream().map(enabler -> after(enabler, request))));
+        return survey;
+    }
+
+    /// Each sequence with and without its last request.
+    private void addReferences(SerialTry survey, Stream<List<Episode.Request>> sent) {
+        List<Sequence> sequences =
+                Stream.concat(
+                                Stream.of(List.<Episode.Request>of()),
+                                sent.flatMap(all -> Stream.of(all.subList(0, all.size() - 1), all)))
+                        .map(Sequence::new)
+                        .toList();
+        survey.addReferences(sequences);
+        survey.addReferences(sequences);
+        survey.readAgainAfter(supply.check.settleTime(false));
+    }
+
+    private List<Episode.Request> enabling(Surveyed enabler) {
+        return Stream.concat(
+                        enabler.enabling.stream(),
+                        supply.upTo(enabler.request, Copy.ENABLING).stream())
+                .toList();
+    }
+
+    private List<Episode.Request> after(Surveyed enabler, Request request) {
+        return Stream.concat(enabling(enabler).stream(), supply.upTo(request, Copy.FIRST).stream())
+                .toList();
+    }
+
+    /// Its next try; empty if it is over.
+    Optional<SerialTry> planned() {
+        return Optional.ofNullable(planned);
     }
 
     boolean isOver() {
-        return hasLearned || requests.isEmpty();
+        return planned == null;
     }
 
+    /// Whether it has a result for the requests on fresh keys.
+    boolean hasBegun() {
+        return isOver() || !enablers.isEmpty();
+    }
+
+    /// Takes the result of the [planned][#planned] try. One that ended too early is repeated once.
     void learn(SerialLesson lesson) {
-        hasLearned = true;
-        successes = lesson.successes();
-        for (Request request : requests) {
-            Sample sample =
-                    lesson.samples().get(planned.keyOfReference(supply.upTo(request, Copy.FIRST)));
-            if (sample == null) {
-                unpaired.put(request, "its references did not run: " + lesson.problem());
-            } else if (sample.trace().equals(StrikePoints.UNTRACED)) {
-                unpaired.put(
-                        request,
-                        "the survey had too many events to keep the calls of %s: search fewer operations at a time, with  without  under serial"
-                                .formatted(request.name()));
-            } else if (!sample.effect().changedReads().isEmpty()
-                    || (sample.effect().doubt().isEmpty() && limit(request) > 0)) {
-                samples.put(request, sample);
-            } else if (!sample.effect().doubt().isEmpty()) {
-                unpaired.put(request, sample.effect().doubt());
-            } else if (isDeclaredToChange(request) || sample.trace().writes()) {
-                unpaired.put(request, SerialCheck.whyUnseen(request));
-            } else {
-                harmless.add(request);
-            }
+        SerialTry survey = Objects.requireNonNull(planned);
+        if (!lesson.problem().isEmpty() && !hasRepeated) {
+            hasRepeated = true;
+            return;
         }
-        supply.rows.learn(samples.values().stream().map(Sample::grownTables).toList());
-        samples.forEach((request, sample) -> {
-            if (sample.trace().holds().isEmpty()) {
-                unpaired.put(
-                        request,
-                        "%s calls no other service and writes no file, so it cannot be held: add  without: [%s]  under serial"
-                                .formatted(request.name(), request.operation()));
-            }
+        List<Surveyed> found =
+                enablers.isEmpty() ? learnFirst(survey, lesson) : learnEnabled(survey, lesson);
+        found.forEach(one -> {
+            surveyed.put(one.request, one);
+            supply.awaitJobs(one.footprint().jobNanos());
         });
+        supply.rows.learn(
+                surveyed.values().stream()
+                        .filter(this::isSeen)
+                        .map(one -> one.sample.grownTables())
+                        .toList());
+        enablers =
+                found.stream()
+                        .filter(one -> !one.request.reads() && !one.changedReads().isEmpty())
+                        .toList();
+        planned = enablers.isEmpty() || idle().isEmpty() ? null : afterEnablers();
     }
 
-    private static boolean isDeclaredToChange(Request request) {
-        return request.kind() == Request.Kind.CHANGE || request.kind() == Request.Kind.DELETE;
+    private List<Surveyed> learnFirst(SerialTry survey, SerialLesson lesson) {
+        first = lesson;
+        supply.awaitJobs(lesson.otherJobs().ofStart().jobNanos());
+        return requests.stream()
+                .flatMap(request ->
+                        Stream.ofNullable(
+                                        lesson.samples()
+                                                .get(
+                                                        survey.keyOfReference(
+                                                                supply.upTo(request, Copy.FIRST))))
+                                .map(sample -> new Surveyed(request, sample, List.of(), List.of())))
+                .toList();
     }
 
-    /// How often the request succeeds on one key; 0 if it was never refused, or an earlier step was.
-    private int limit(Request request) {
-        int steps = supply.upTo(request, Copy.FIRST).size();
-        Integer done = successes.get(keysOfRepetitions.get(request));
-        return done != null && done % steps == steps - 1 ? done / steps : 0;
+    private List<Surveyed> learnEnabled(SerialTry survey, SerialLesson lesson) {
+        List<Surveyed> found = new ArrayList<>();
+        for (Request request : idle()) {
+            Map<Surveyed, Sample> working = new LinkedHashMap<>();
+            for (Surveyed enabler : enablers) {
+                Sample sample =
+                        lesson.samples().get(survey.keyOfReference(after(enabler, request)));
+                if (sample != null
+                        && isTraced(sample)
+                        && (request.reads()
+                                ? sample.effect().isDone()
+                                : !sample.effect().changedReads().isEmpty())) {
+                    working.put(enabler, sample);
+                }
+            }
+            working.entrySet().stream()
+                    .findFirst()
+                    .ifPresent(one ->
+                            found.add(
+                                    new Surveyed(
+                                            request,
+                                            one.getValue(),
+                                            working.keySet().stream()
+                                                    .map(Surveyed::request)
+                                                    .toList(),
+                                            enabling(one.getKey()))));
+        }
+        return found;
+    }
+
+    private static boolean isTraced(Sample sample) {
+        return !sample.trace().equals(StrikePoints.UNTRACED);
+    }
+
+    /// Those that are refused, or change nothing although they are no reads. The steps of a flow prepare each other.
+    private List<Request> idle() {
+        return surveyed.values().stream()
+                .filter(one ->
+                        !one.sample.effect().isDone()
+                                || (!one.request.reads() && one.sample.effect().doubt().isEmpty()))
+                .map(Surveyed::request)
+                .filter(request ->
+                        surveyed.values().stream()
+                                .noneMatch(step ->
+                                        step.request.operation().equals(request.operation())
+                                                && isSeen(step)))
+                .toList();
+    }
+
+    boolean isSeen(Request request) {
+        return Optional.ofNullable(surveyed.get(request)).filter(this::isSeen).isPresent();
+    }
+
+    /// Whether a read or a refusal shows its effect.
+    boolean isSeen(Surveyed one) {
+        return isTraced(one.sample)
+                && (!one.changedReads().isEmpty()
+                        || (one.sample.effect().doubt().isEmpty() && limit(one) > 0));
+    }
+
+    /// Those that can race. A request without a visible effect can still fail or make another one fail, but it may yet be put to work.
+    List<Surveyed> rivals() {
+        return surveyed.values().stream()
+                .filter(one -> isTraced(one.sample))
+                .filter(one ->
+                        isSeen(one)
+                                || one.request.reads()
+                                || (isOver()
+                                        && one.sample.effect().doubt().isEmpty()
+                                        && one.trace().writes()))
+                .toList();
+    }
+
+    /// Why the races of a request cannot show whether its data is right; empty if they can, or if it has no data.
+    Optional<String> whyNotCompared(Request request) {
+        Surveyed one = surveyed.get(request);
+        if (request.reads()) {
+            return Optional.empty();
+        } else if (one == null) {
+            return Optional.of("its references did not run: " + first.problem());
+        } else if (!isTraced(one.sample)) {
+            return Optional.of(
+                    "the survey had too many events to keep the calls of %s: search fewer operations at a time, with  without  under serial"
+                            .formatted(request.name()));
+        } else if (isSeen(one)) {
+            return Optional.of(
+                            "%s calls no other service and writes no file, so it cannot be held: add  without: [%s]  under serial"
+                                    .formatted(request.name(), request.operation()))
+                    .filter(why -> one.trace().holds().isEmpty() && !one.footprint().hasJob());
+        } else if (!isOver() && idle().contains(request)) {
+            return Optional.of(
+                    "%s does nothing on a fresh key, and was not yet tried after the other requests: resume the search"
+                            .formatted(request.name()));
+        } else if (!one.sample.effect().doubt().isEmpty()) {
+            return Optional.of(one.sample.effect().doubt());
+        }
+        boolean isDeclaredToChange =
+                request.kind() == Request.Kind.CHANGE || request.kind() == Request.Kind.DELETE;
+        return Optional.of(SerialCheck.whyUnseen(request))
+                .filter(why -> isDeclaredToChange || one.trace().writes());
+    }
+
+    /// How often the request succeeds on one key before it, or an earlier step of its flow, is refused; 0 if that never happened.
+    int limit(Surveyed one) {
+        Integer done = first.successes().get(keysOfRepetitions.getOrDefault(one.request, ""));
+        int steps = supply.upTo(one.request, Copy.FIRST).size();
+        // A step without a visible effect is only judged by its own refusal.
+        return done == null || (done % steps != steps - 1 && one.changedReads().isEmpty())
+                ? 0
+                : done / steps;
+    }
+
+    boolean worksForOtherUser(Surveyed one) {
+        String key = keysOfOtherUser.get(one.request);
+        return key != null && !first.successes().containsKey(key);
+    }
+
+    Traces.OtherJobs otherJobs() {
+        return first.otherJobs();
     }
 
     /// Whether some effects come after the reads of their episodes.
     boolean isLate() {
-        return samples.values().stream().anyMatch(sample -> sample.effect().isLate());
-    }
-
-    /// Each request with itself comes first, since most races are of that kind.
-    List<List<Interference>> races() {
-        List<Request> paired = List.copyOf(samples.keySet());
-        List<List<Interference>> races = new ArrayList<>();
-        for (Request request : paired) {
-            withItself(request)
-                    .forEach(pairing -> races.add(holds(pairing, false, request, request)));
-        }
-        int withItself = races.size();
-        for (int i = 0; i < paired.size(); i++) {
-            for (Request b : paired.subList(i + 1, paired.size())) {
-                Request a = paired.get(i);
-                if (!Collections.disjoint(
-                        sample(a).effect().changedReads(), sample(b).effect().changedReads())) {
-                    // Two steps of one flow belong to two executions of it.
-                    Pairing pairing =
-                            pairing(
-                                    List.of(),
-                                    a,
-                                    a.operation().equals(b.operation())
-                                            ? Copy.SECOND_BESIDE
-                                            : Copy.FIRST,
-                                    b,
-                                    Copy.FIRST_BESIDE);
-                    races.add(
-                            Stream.concat(
-                                            holds(pairing, false, a, b).stream(),
-                                            holds(pairing, true, b, a).stream())
-                                    .toList());
-                }
-            }
-        }
-        supply.rotate(races.subList(withItself, races.size()));
-        races.removeIf(List::isEmpty);
-        return races;
-    }
-
-    private List<Interference> holds(Pairing pairing, boolean hitsB, Request held, Request other) {
-        return faults.holds(pairing, hitsB, sample(held).trace(), sample(other).trace().nanos());
-    }
-
-    private List<Pairing> withItself(Request request) {
-        List<Pairing> pairings = new ArrayList<>();
-        if (request.step() > 1) {
-            // A double click: both use what the same earlier steps have kept.
-            pairings.add(pairing(List.of(), request, Copy.FIRST, request, Copy.FIRST_BESIDE));
-        }
-        pairings.add(pairing(List.of(), request, Copy.FIRST, request, Copy.SECOND));
-        if (supply.check.hasLogins() && !successes.containsKey(keysOfOtherUser.get(request))) {
-            pairings.add(pairing(List.of(), request, Copy.FIRST, request, Copy.OF_OTHER_USER));
-        }
-        int limit = limit(request);
-        if (limit > 1) {
-            pairings.add(
-                    pairing(
-                            supply.repeated(request, limit - 1),
-                            request,
-                            Copy.repetition(limit - 1),
-                            request,
-                            Copy.repetition(limit)));
-        }
-        return pairings;
-    }
-
-    private Pairing pairing(
-            List<Episode.Request> earlier, Request a, Copy ofA, Request b, Copy ofB) {
-        List<Episode.Request> preparation = new ArrayList<>(earlier);
-        preparation.addAll(supply.preparing(a, ofA));
-        if (!a.operation().equals(b.operation()) || ofA.number() != ofB.number()) {
-            preparation.addAll(supply.preparing(b, ofB));
-        }
-        return new Pairing(
-                SerialCheck.pairName(a.name(), b.name()),
-                preparation,
-                supply.of(a, ofA),
-                supply.of(b, ofB),
-                false);
-    }
-
-    /// The requests that get no crash, because none of their calls leaves work undone, or because no read shows their effect.
-    List<Request> uninterrupted() {
-        return samples.keySet().stream()
-                .filter(request ->
-                        sample(request).trace().crashes().isEmpty()
-                                || sample(request).effect().changedReads().isEmpty())
-                .toList();
-    }
-
-    /// For each request, its crashes and the lost answers of the outside services that it calls.
-    List<List<Interference>> retries() {
-        List<List<Interference>> retries = new ArrayList<>();
-        samples.forEach((request, sample) -> {
-            Episode.Request sent = supply.of(request, Copy.FIRST);
-            Pairing pairing =
-                    new Pairing(
-                            SerialCheck.retryName(request.name()),
-                            supply.preparing(request, Copy.FIRST),
-                            sent,
-                            sent,
-                            true);
-            retries.add(
-                    supply.check.stubs().stream()
-                            .filter(route ->
-                                    sample.effect()
-                                            .changedReads()
-                                            .contains(SerialCheck.OUTSIDE + "/" + route))
-                            .flatMap(route ->
-                                    faults.lostAnswer(pairing, route, sample.trace()).stream())
-                            .toList());
-            // Without a read, only a second success would show, and a retry may have one.
-            if (!sample.effect().changedReads().isEmpty()) {
-                retries.add(faults.crashes(pairing, sample.trace().crashes()));
-            }
-        });
-        retries.removeIf(List::isEmpty);
-        supply.rotate(retries);
-        return retries;
-    }
-
-    private Sample sample(Request request) {
-        return Objects.requireNonNull(samples.get(request));
+        return surveyed.values().stream().anyMatch(one -> one.sample.effect().isLate());
     }
 }

@@ -3,22 +3,24 @@ package dev.ordeal.workloads.search.serial;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.checker.EpisodeRecord;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.checker.serial.PairResult;
 import dev.ordeal.checker.serial.Purpose;
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.checker.serial.SerialHistory;
-import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.trace.RunTrace;
 import java.io.Serializable;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /// What a try with serial episodes has shown. A journal stores these components.
@@ -26,17 +28,29 @@ import java.util.stream.IntStream;
 /// @param problem why not all of its episodes ran; empty if they did
 /// @param samples of a survey, by the key of the first reference of each sequence
 /// @param successes of a survey, by the key of each warm-up that ended in a refusal, the number of requests before that
+/// @param otherJobs of a survey; missing in the journals of 0.3.0
 /// @param metRateLimit whether a request was answered with HTTP 429
 public record SerialLesson(
         String problem,
         List<PairResult> pairs,
         Map<String, Sample> samples,
         Map<String, Integer> successes,
+        Traces.OtherJobs otherJobs,
         boolean metRateLimit)
         implements Serializable {
     /// For a try of which nothing is known.
     public static final SerialLesson NONE =
-            new SerialLesson("the try has no result", List.of(), Map.of(), Map.of(), false);
+            new SerialLesson(
+                    "the try has no result",
+                    List.of(),
+                    Map.of(),
+                    Map.of(),
+                    Traces.OtherJobs.NONE,
+                    false);
+
+    public SerialLesson {
+        otherJobs = Objects.requireNonNullElse(otherJobs, Traces.OtherJobs.NONE);
+    }
 
     /// What a request does when it runs alone.
     record Sample(
@@ -50,47 +64,61 @@ public record SerialLesson(
         if (!plan.hasSerialEpisodes()) {
             return Optional.empty();
         }
+        return Optional.of(
+                of(
+                                plan.spec().finalChecks().serialCheck().orElseThrow(),
+                                plan.plan().episodes(),
+                                outcome.history(),
+                                () ->
+                                        RunTrace.ofApplication(
+                                                outcome.trace().events(), plan.spec().services()),
+                                outcome.judgement())
+                        .withProblem(problem(plan, outcome)));
+    }
+
+    /// @param run is only needed of a survey
+    static SerialLesson of(
+            SerialCheck check,
+            List<Episode> episodes,
+            History history,
+            Supplier<RunTrace> run,
+            Judgement judgement) {
         Map<String, Sample> samples = new TreeMap<>();
         Map<String, Integer> successes = new TreeMap<>();
-        if (plan.strikes().isEmpty()) {
-            SerialHistory history =
-                    new SerialHistory(
-                            plan.spec().finalChecks().serialCheck().orElseThrow(),
-                            outcome.history());
-            traces(plan, outcome)
+        Traces.OtherJobs otherJobs = Traces.OtherJobs.NONE;
+        if (episodes.stream().map(Episode::purpose).noneMatch(Purpose.TEST_LABELS::contains)) {
+            SerialHistory serial = new SerialHistory(check, history);
+            Traces traces = Traces.of(episodes, EpisodeRecord.allIn(history), run.get());
+            traces.requests()
                     .forEach((key, trace) ->
                             samples.put(
                                     key,
                                     new Sample(
-                                            history.effectOf(key),
+                                            serial.effectOf(key),
                                             trace,
-                                            history.tablesGrownBy(key))));
-            for (Episode episode : plan.plan().episodes()) {
-                history.successesBeforeRefusal(episode.key())
+                                            serial.tablesGrownBy(key))));
+            otherJobs = traces.otherJobs();
+            for (Episode episode : episodes) {
+                serial.successesBeforeRefusal(episode.key())
                         .ifPresent(count -> successes.put(episode.key(), count));
             }
         }
         boolean metRateLimit =
-                IntStream.range(0, outcome.history().size())
-                        .anyMatch(index -> outcome.history().responses(index).status() == 429);
-        return Optional.of(
-                new SerialLesson(
-                        problem(plan, outcome),
-                        PairResult.allIn(outcome.judgement()),
-                        samples,
-                        successes,
-                        metRateLimit));
+                IntStream.range(0, history.size())
+                        .anyMatch(index -> history.responses(index).status() == 429);
+        return new SerialLesson(
+                "", PairResult.allIn(judgement), samples, successes, otherJobs, metRateLimit);
     }
 
     public SerialLesson withProblem(String other) {
-        return new SerialLesson(other, pairs, samples, successes, metRateLimit);
+        return new SerialLesson(other, pairs, samples, successes, otherJobs, metRateLimit);
     }
 
     public List<Anomaly> anomalies() {
         return pairs.stream().flatMap(pair -> pair.anomalies().stream()).toList();
     }
 
-    /// The result of the pair that has a race or a retry on this key.
+    /// The result of the pair that has a test on this key.
     PairResult resultOf(String key) {
         return pairs.stream()
                 .filter(pair -> pair.keys().contains(key))
@@ -110,24 +138,5 @@ public record SerialLesson(
         return ran.isEmpty() || ran.getLast().problem().isEmpty()
                 ? "the try ended early"
                 : ran.getLast().problem();
-    }
-
-    /// The last request of each sequence that has references, by the key of the first one.
-    static Map<String, StrikePoints> traces(Scenario plan, Outcome outcome) {
-        Map<List<Operation>, List<EpisodeRecord>> references = new LinkedHashMap<>();
-        for (EpisodeRecord ran : EpisodeRecord.allIn(outcome.history())) {
-            Episode planned = plan.plan().episodes().get(ran.number());
-            if (ran.purpose().equals(Purpose.REFERENCE.label()) && planned.first() != null) {
-                references
-                        .computeIfAbsent(SerialTry.sequenceOf(planned), first -> new ArrayList<>())
-                        .add(ran);
-            }
-        }
-        RunTrace run = RunTrace.ofApplication(outcome.trace().events(), plan.spec().services());
-        Map<String, StrikePoints> traces = new LinkedHashMap<>();
-        for (List<EpisodeRecord> equal : references.values()) {
-            traces.put(equal.getFirst().key(), StrikePoints.of(equal, run));
-        }
-        return traces;
     }
 }

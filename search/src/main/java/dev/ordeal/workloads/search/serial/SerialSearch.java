@@ -1,8 +1,12 @@
 package dev.ordeal.workloads.search.serial;
 
+import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.checker.serial.PairResult;
+import dev.ordeal.checker.serial.Purpose;
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.search.experiment.Account.Topic;
@@ -25,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Lists the races and retries of a search, hands them out try by try, and enters their results into the [ExperimentList]. It is pure: the
+/// Lists the races, retries and compared faults of a search, hands them out try by try, and enters their results into the [ExperimentList]. It is pure: the
 /// same results lead to the same tries.
 ///
 /// ```
@@ -39,17 +43,20 @@ public final class SerialSearch {
     /// A restart costs as much as many episodes.
     private static final int RETRIES_PER_TRY = 6;
 
-    /// While there are both races and retries, one screening in this many has retries.
-    private static final int SCREENINGS_PER_RETRY = 3;
+    /// Whose turn each screening is, as long as all kinds have experiments left.
+    private static final List<Kind> TURNS =
+            List.of(Kind.RACE, Kind.RACE, Kind.RETRY, Kind.COMPARED_FAULT);
 
     /// The episodes of one run.
     ///
-    /// @param experiments the ids of its races and retries, by their keys; empty for the survey
+    /// @param experiments the ids of its tests, by their keys; empty for a survey
     public record Turn(List<Episode> episodes, Map<String, String> experiments) {}
 
     private final ExperimentList list;
     private final RequestSupply supply;
     private final RequestSurvey survey;
+    private final Services services;
+    private final List<Fault> faults;
     private final Predicate<String> isOwnPair;
     private final Confirmations confirmations;
 
@@ -61,6 +68,8 @@ public final class SerialSearch {
 
     private final Deque<Turn> ready = new ArrayDeque<>();
     private int screenings;
+    private boolean isSurveying;
+    private boolean hasTriesLeft = true;
 
     /// Begins with the survey.
     ///
@@ -71,13 +80,14 @@ public final class SerialSearch {
         this.list = list;
         this.isOwnPair = isOwnPair;
         supply = new RequestSupply(spec);
-        survey = new RequestSurvey(supply, new Interferences(spec.services(), faults));
+        services = spec.services();
+        this.faults = faults;
+        survey = new RequestSurvey(supply);
         confirmations = new Confirmations(list, interferences);
         if (!survey.isOver()) {
             list.awaitSurvey(Kind.RACE, Kind.RETRY);
-            ready.add(survey.planned.turn());
         } else {
-            confirmations.dismissReplaced();
+            confirmations.dismissReplaced(Map.of());
         }
     }
 
@@ -92,7 +102,7 @@ public final class SerialSearch {
 
     /// Whether it has something to hand out now.
     public boolean hasTurn() {
-        return !ready.isEmpty() || due().findAny().isPresent();
+        return !ready.isEmpty() || (awaitsSurvey() && !isSurveying) || due().findAny().isPresent();
     }
 
     /// Whether the results of its turns may give it more.
@@ -103,11 +113,19 @@ public final class SerialSearch {
     /// The pending experiments, and those that only an earlier search has passed: not every change of a system shows in its files.
     private Stream<ListedExperiment> due() {
         return interferences.keySet().stream()
-                .filter(id -> !planned.contains(id))
+                .filter(id ->
+                        !planned.contains(id)
+                                && prerequisiteOf(id)
+                                        .map(crash -> crash.state() == State.PASSED)
+                                        .orElse(true))
                 .map(list::get)
                 .filter(experiment ->
                         experiment.state() == State.PENDING
                                 || (experiment.state() == State.PASSED && experiment.runs() == 0));
+    }
+
+    private Optional<ListedExperiment> prerequisiteOf(String id) {
+        return Optional.ofNullable(named(id).prerequisite()).map(crash -> list.get(crash.id()));
     }
 
     /// The next try. Call it only if it [has one][#hasTurn].
@@ -115,11 +133,16 @@ public final class SerialSearch {
         if (!ready.isEmpty()) {
             return ready.remove();
         }
+        // The first races do not wait for the requests that need others before them.
+        if (awaitsSurvey() && !isSurveying && (screenings > 0 || due().findAny().isEmpty())) {
+            isSurveying = true;
+            return survey.planned().orElseThrow().turn();
+        }
         Set<String> suspectedPairs =
                 confirmations.withoutExperiment().stream()
                         .map(open -> open.anomaly().pair())
                         .collect(Collectors.toSet());
-        Kind preferred = ++screenings % SCREENINGS_PER_RETRY == 0 ? Kind.RETRY : Kind.RACE;
+        Kind preferred = TURNS.get(screenings++ % TURNS.size());
         List<ListedExperiment> queue =
                 due().sorted(
                                 Comparator.comparing(ListedExperiment::hasResult)
@@ -132,7 +155,20 @@ public final class SerialSearch {
                                                 experiment -> named(experiment.id()).rank())
                                         .thenComparingInt(ListedExperiment::misses))
                         .toList();
-        return screening(firstBatch(queue));
+        int lastRank =
+                screenings == 1
+                        ? Math.max(Interference.UNLIKELY - 1, named(queue.getFirst().id()).rank())
+                        : Integer.MAX_VALUE;
+        return screening(
+                firstBatch(
+                        queue.stream()
+                                .filter(experiment -> named(experiment.id()).rank() <= lastRank)
+                                .toList()));
+    }
+
+    /// A store that loses its data spoils the other episodes of its try, so it only shares one with its own crashes.
+    private static List<?> sortOfTry(Interference one) {
+        return List.of(one.kind(), one.purpose() == Purpose.STORE_CRASH ? one.nameForShards() : "");
     }
 
     /// Those of the first kind that fit into a try. Neighbours of one pairing and rank stay together, since they share their references.
@@ -140,9 +176,10 @@ public final class SerialSearch {
         Kind kind = queue.getFirst().kind();
         Map<List<?>, List<Interference>> groups =
                 queue.stream()
-                        .filter(experiment -> experiment.kind() == kind)
-                        .limit(EPISODES_PER_TRY)
                         .map(experiment -> named(experiment.id()))
+                        .filter(one ->
+                                sortOfTry(one).equals(sortOfTry(named(queue.getFirst().id()))))
+                        .limit(EPISODES_PER_TRY)
                         .collect(
                                 Collectors.groupingBy(
                                         one -> List.of(one.pairing(), one.rank()),
@@ -152,7 +189,7 @@ public final class SerialSearch {
         for (List<Interference> group : groups.values()) {
             List<Interference> larger = Stream.concat(batch.stream(), group.stream()).toList();
             boolean fits =
-                    kind == Kind.RETRY
+                    kind != Kind.RACE
                             ? larger.size() <= RETRIES_PER_TRY
                             : SerialTry.size(larger) <= EPISODES_PER_TRY;
             if (!fits && !batch.isEmpty()) {
@@ -187,7 +224,7 @@ public final class SerialSearch {
     /// About how many tries the pending experiments need.
     public int remainingTries() {
         int tries = 0;
-        for (Kind kind : List.of(Kind.RACE, Kind.RETRY)) {
+        for (Kind kind : Set.copyOf(TURNS)) {
             List<ListedExperiment> pending =
                     interferences.keySet().stream()
                             .map(list::get)
@@ -210,38 +247,128 @@ public final class SerialSearch {
         } else {
             learnScreening(turn, lesson);
         }
-        if (lesson.problem().isEmpty()) {
-            confirmations.dismissReplaced();
+        if (lesson.problem().isEmpty() && survey.isOver()) {
+            confirmations.dismissReplaced(uncompared());
+        }
+        giveUpDependents();
+    }
+
+    private Map<String, String> uncompared() {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        supply.check
+                .requests()
+                .forEach(request ->
+                        survey.whyNotCompared(request)
+                                .ifPresent(why -> reasons.put(request.name(), why)));
+        return reasons;
+    }
+
+    /// A store that loses its data is one finding, and not one for each call at which it crashes.
+    private void giveUpDependents() {
+        for (String id : interferences.keySet()) {
+            prerequisiteOf(id)
+                    .filter(crash ->
+                            list.get(id).state() == State.PENDING
+                                    && List.of(State.VIOLATED, State.NOT_COMPARABLE)
+                                            .contains(crash.state()))
+                    .ifPresent(crash ->
+                            list.markNotComparable(
+                                    id,
+                                    "its data has not survived "
+                                            + crash.subject()
+                                            + (crash.reason().isEmpty()
+                                                    ? ""
+                                                    : ", or that is unknown: " + crash.reason())));
         }
     }
 
     private void learnSurvey(SerialLesson lesson) {
+        isSurveying = false;
         survey.learn(lesson);
+        if (!survey.hasBegun()) {
+            return;
+        }
         list.endSurvey(Kind.RACE, Kind.RETRY);
-        survey.unpaired.forEach((request, why) -> {
-            list.add(request.name(), Kind.RACE, request.name(), List.of(request.operation()));
-            list.markNotComparable(request.name(), why);
-        });
-        survey.harmless.forEach(request ->
-                list.remark(Topic.NOTE, request.name() + " changes nothing, and was not paired"));
-        survey.uninterrupted()
-                .forEach(request -> list.remark(Topic.NOT_INTERRUPTED, request.name()));
-        Stream.concat(survey.races().stream(), survey.retries().stream())
-                .flatMap(List::stream)
-                .filter(interference -> isOwnPair.test(interference.pairing().name()))
+        for (SerialCheck.Request request : supply.check.requests()) {
+            list.replace(request.name());
+            survey.whyNotCompared(request)
+                    .ifPresent(why -> {
+                        list.add(
+                                request.name(),
+                                Kind.RACE,
+                                request.name(),
+                                List.of(request.operation()));
+                        list.markNotComparable(request.name(), why);
+                    });
+        }
+        Pairings pairings =
+                new Pairings(
+                        supply,
+                        survey,
+                        new Holds(services, supply.settleNanos()),
+                        new Interruptions(services, faults, supply.settleNanos()));
+        pairings.all().stream()
+                .filter(interference -> isOwnPair.test(interference.nameForShards()))
                 .forEach(this::add);
+        pairings.uninterrupted().forEach(request -> list.remark(Topic.NOT_INTERRUPTED, request));
+        if (survey.isOver()) {
+            remarkOnGaps(pairings.independentPairs());
+        }
+    }
+
+    private void remarkOnGaps(long independentPairs) {
+        List<SerialCheck.Request> raced =
+                survey.rivals().stream().map(RequestSurvey.Surveyed::request).toList();
+        supply.check.requests().stream()
+                .filter(request ->
+                        !request.reads()
+                                && !raced.contains(request)
+                                && survey.whyNotCompared(request).isEmpty())
+                .forEach(request ->
+                        list.remark(
+                                Topic.NOTE,
+                                request.name() + " changes nothing, and was not paired"));
+        survey.rivals().stream()
+                .filter(one -> one.trace().hasOccasionalWrites())
+                .forEach(one ->
+                        list.remark(
+                                Topic.LEFT_OUT,
+                                "holds at the writes that %s makes only sometimes"
+                                        .formatted(one.request().name())));
+        if (independentPairs > 0) {
+            list.remark(
+                    Topic.LEFT_OUT,
+                    "races of %s without common data"
+                            .formatted(Descriptions.many(independentPairs, "pair")));
+        }
+        if (!supply.check.starts().isEmpty()) {
+            list.remark(Topic.LEFT_OUT, "races of operations with  at: start");
+        }
+        list.remark(Topic.LEFT_OUT, "races between the starts of services");
     }
 
     private void add(Interference interference) {
         Pairing pairing = interference.pairing();
         String id = interference.id();
         interferences.putIfAbsent(id, interference);
+        List<SerialCheck.Request> requests =
+                Stream.of(pairing.a(), pairing.b())
+                        .map(request ->
+                                supply.check.requestOf(
+                                        request.operation().f(), request.operation().argument()))
+                        .toList();
+        // An operation only counts as compared in a pair of which the reads show both effects.
+        boolean counts =
+                (pairing.isRace() || pairing.isRetry())
+                        && requests.stream()
+                                .allMatch(request -> !request.reads() && survey.isSeen(request));
         list.add(
                 id,
-                pairing.isRetry() ? Kind.RETRY : Kind.RACE,
+                interference.kind(),
                 pairing.name(),
-                Stream.of(pairing.a(), pairing.b())
-                        .map(request -> request.operation().f())
+                requests.stream()
+                        .filter(request -> counts)
+                        .map(SerialCheck.Request::operation)
                         .distinct()
                         .toList());
     }
@@ -326,9 +453,20 @@ public final class SerialSearch {
         confirmations.allowAnotherAttempt();
     }
 
+    /// Notes that no further race will run, so that no anomaly has to wait for one.
+    public void endTries() {
+        hasTriesLeft = false;
+    }
+
     /// The run that would confirm the gravest open anomalies; empty if none is due. Asking changes nothing.
     public Optional<Turn> nextConfirmation() {
-        return confirmations.next(supply).map(SerialTry::turn);
+        boolean hasRacesLeft =
+                awaitsSurvey()
+                        || interferences.keySet().stream()
+                                .map(list::get)
+                                .anyMatch(race ->
+                                        race.kind() == Kind.RACE && race.state() == State.PENDING);
+        return confirmations.next(supply, hasTriesLeft && hasRacesLeft).map(SerialTry::turn);
     }
 
     /// Takes the result of such a run, with the experiments of its turn.
@@ -336,5 +474,6 @@ public final class SerialSearch {
         boolean isAttempt = !slowsDown(experiments, lesson);
         addRemarks(lesson);
         confirmations.learn(experiments, lesson, isAttempt);
+        giveUpDependents();
     }
 }

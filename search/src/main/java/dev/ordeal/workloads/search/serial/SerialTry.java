@@ -3,27 +3,31 @@ package dev.ordeal.workloads.search.serial;
 import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.checker.serial.SerialKeys;
-import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Episode.Disruption;
 import dev.ordeal.workloads.plan.Episode.Recovery;
 import dev.ordeal.workloads.plan.Episode.Request;
+import dev.ordeal.workloads.search.experiment.ListedExperiment;
+import dev.ordeal.workloads.search.serial.Pairing.JobOrder;
+import dev.ordeal.workloads.search.serial.Pairing.Sequence;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The episodes of one try, with what each was planned for.
 ///
 /// ```
-/// warm-up   references   races, retries and controls   references   [wait, and read every key again]
+/// warm-up   references   tests and controls   references   [wait, and read every key again]
 /// ```
 ///
 /// The references come before and after, so that a value that only depends on the time differs between them if it differs anywhere.
@@ -36,23 +40,42 @@ final class SerialTry {
     /// An interrupted request may have left a lock with a lease, so a confirmation retries it only after this time.
     private static final long LEASE_NANOS = 120 * SECOND;
 
+    /// Each round of a confirmation delays a job or its request so much longer, which tells a duration from damage.
+    private static final long LONGER_HOLD_NANOS = SECOND * 6 / 10;
+
+    /// A pool may hand out a connection that a fault has broken. So many reads or requests use those up.
+    private static final int STALE_CONNECTIONS = 2;
+
     /// One more than needed, since a hold may be missed.
     private static final int CONFIRMING_ROUNDS =
             Math.max(SerialCheck.CONFIRMING_EPISODES + 1, SerialCheck.CONFIRMING_CONTROLS);
 
     final List<Episode> episodes = new ArrayList<>();
 
-    /// The races and retries, by their keys.
+    /// The tests, by their keys.
     final Map<String, Interference> tested = new LinkedHashMap<>();
 
     private final RequestSupply supply;
-    private final Map<List<Operation>, String> firstReferences = new HashMap<>();
+
+    /// The pause before a request, in which the job of the one before ends.
+    private final long gapNanos;
+
+    private final Map<List<?>, String> firstReferences = new HashMap<>();
+
+    /// The keys that have not been read again yet.
     private final List<String> comparedKeys = new ArrayList<>();
 
-    SerialTry(RequestSupply supply) {
+    private SerialTry(RequestSupply supply, long gapNanos) {
         this.supply = supply;
+        this.gapNanos = gapNanos;
         // Its reads make the first client the first user.
         addWarmUp(List.of());
+    }
+
+    /// An empty try, for requests of which it is not known yet whether they have jobs.
+    static SerialTry survey(RequestSupply supply) {
+        return new SerialTry(
+                supply, Math.max(supply.gapNanos(), Math.min(SECOND, supply.settleNanos()) / 2));
     }
 
     /// Tries each interference once. It can show an anomaly, but not confirm it.
@@ -60,13 +83,19 @@ final class SerialTry {
     /// @param isLate whether the requests have effects that come after the reads of their episodes
     static SerialTry screening(
             RequestSupply supply, List<Interference> interferences, boolean isLate) {
-        SerialTry planned = new SerialTry(supply);
-        List<List<Request>> sequences = sequences(interferences);
+        SerialTry planned = new SerialTry(supply, supply.gapNanos());
+        boolean waits =
+                isLate || interferences.stream().anyMatch(one -> one.pairing().awaitsSlowJob());
+        Duration lateWork = waits ? supply.check.settleTime(false) : Duration.ZERO;
+        List<Sequence> sequences = sequences(interferences);
         planned.warmUp(interferences);
         planned.addReferences(sequences);
-        interferences.forEach(interference -> planned.addTest(interference, SECOND));
+        if (crashesStore(interferences)) {
+            planned.readAgainAfter(lateWork);
+        }
+        interferences.forEach(interference -> planned.addTest(interference, SECOND, 0));
         planned.addReferences(sequences);
-        planned.readAgainAfter(isLate ? supply.check.settleTime(false) : Duration.ZERO);
+        planned.readAgainAfter(lateWork);
         return planned;
     }
 
@@ -75,23 +104,47 @@ final class SerialTry {
     /// @param isIrreversible whether it only has to confirm anomalies that no recovery can repair
     static SerialTry confirming(
             RequestSupply supply, List<Interference> interferences, boolean isIrreversible) {
-        SerialTry planned = new SerialTry(supply);
-        List<List<Request>> sequences = sequences(interferences);
+        SerialTry planned = new SerialTry(supply, supply.gapNanos());
+        List<Sequence> sequences = sequences(interferences);
+        List<List<Interference>> pairings = byPairing(interferences);
+        boolean crashesStore = crashesStore(interferences);
         planned.warmUp(interferences);
         planned.addReferences(sequences);
+        if (crashesStore) {
+            // A store that loses its data would also take that of the earlier keys.
+            for (int round = 0; round < CONFIRMING_ROUNDS; round++) {
+                pairings.forEach(ofPairing -> planned.addControl(ofPairing.getFirst()));
+            }
+            planned.readAgainAfter(supply.check.settleTime(false));
+        }
         for (int round = 0; round < CONFIRMING_ROUNDS; round++) {
-            for (List<Interference> ofPairing : byPairing(interferences)) {
-                ofPairing.forEach(interference -> planned.addTest(interference, LEASE_NANOS));
-                planned.addControl(ofPairing.get(round % ofPairing.size()));
+            for (List<Interference> ofPairing : pairings) {
+                for (Interference interference : ofPairing) {
+                    planned.addTest(interference, planned.leaseNanos(), round * LONGER_HOLD_NANOS);
+                }
+                if (!crashesStore) {
+                    planned.addControl(ofPairing.get(round % ofPairing.size()));
+                }
             }
         }
+        pairings.forEach(ofPairing -> planned.addJobOrders(ofPairing.getFirst().pairing()));
         for (int i = 1; i < SerialCheck.CONFIRMING_REFERENCES; i++) {
             planned.addReferences(sequences);
         }
-        planned.readAgainAfter(
-                supply.check.settleTime(
-                        interferences.getFirst().pairing().isRetry() && !isIrreversible));
+        boolean mayRecover = interferences.getFirst().purpose().needsRecovery() && !isIrreversible;
+        planned.readAgainAfter(supply.check.settleTime(mayRecover));
+        if (mayRecover && supply.check.waits()) {
+            planned.addLateRetries();
+        }
         return planned;
+    }
+
+    private static boolean crashesStore(List<Interference> interferences) {
+        return interferences.stream().anyMatch(one -> one.purpose() == Purpose.STORE_CRASH);
+    }
+
+    private long leaseNanos() {
+        return Math.max(LEASE_NANOS, supply.settleNanos());
     }
 
     /// The number of episodes of a [#screening], without its warm-up.
@@ -116,21 +169,29 @@ final class SerialTry {
                         .values());
     }
 
-    private static List<List<Request>> sequences(List<Interference> interferences) {
-        return distinct(interferences.stream().flatMap(one -> one.pairing().sequences().stream()));
+    private static List<Sequence> sequences(List<Interference> interferences) {
+        return distinct(
+                interferences.stream()
+                        .map(Interference::pairing)
+                        .distinct()
+                        .flatMap(pairing -> pairing.sequences().stream()));
     }
 
-    /// The check does not care which client has sent a request.
-    private static List<List<Request>> distinct(Stream<List<Request>> sequences) {
-        Map<List<Operation>, List<Request>> distinct = new LinkedHashMap<>();
-        sequences.forEach(sequence -> distinct.putIfAbsent(operations(sequence), sequence));
+    private static List<Sequence> distinct(Stream<Sequence> sequences) {
+        Map<List<?>, Sequence> distinct = new LinkedHashMap<>();
+        sequences.forEach(sequence -> distinct.putIfAbsent(sequence.operations(), sequence));
         return List.copyOf(distinct.values());
     }
 
-    /// The requests of a reference, on the common key.
-    static List<Operation> sequenceOf(Episode reference) {
-        return Stream.concat(reference.before().stream(), Stream.ofNullable(reference.first()))
-                .map(request -> RequestSupply.moved(request, SerialKeys.COMMON_KEY).operation())
+    /// The requests of an episode up to its recovery, on the common key.
+    static List<Request> requestsOf(Episode episode) {
+        return Stream.of(
+                        episode.before().stream(),
+                        Stream.ofNullable(episode.first()),
+                        episode.during().stream())
+                .flatMap(requests -> requests)
+                .filter(request -> episode.key().equals(request.operation().key()))
+                .map(request -> RequestSupply.moved(request, SerialKeys.COMMON_KEY))
                 .toList();
     }
 
@@ -140,75 +201,122 @@ final class SerialTry {
         return new SerialSearch.Turn(episodes, experiments);
     }
 
-    static List<Operation> operations(List<Request> sequence) {
-        return sequence.stream().map(Request::operation).toList();
-    }
-
     private void warmUp(List<Interference> interferences) {
-        Stream<List<Request>> singles =
+        Stream<Sequence> singles =
                 interferences.stream()
                         .map(Interference::pairing)
                         .flatMap(pairing ->
-                                Stream.of(pairing.then(pairing.a()), pairing.then(pairing.b())));
-        distinct(singles).forEach(this::addWarmUp);
+                                Stream.of(pairing.then(pairing.a()), pairing.then(pairing.b())))
+                        .map(sequence -> new Sequence(sequence.requests()));
+        distinct(singles).forEach(single -> addWarmUp(single.requests()));
     }
 
     /// Returns its key.
-    String addWarmUp(List<Request> sequence) {
+    String addWarmUp(List<Request> requests) {
         return add(
                 Purpose.WARM_UP,
                 supply.settleNanos(),
-                episode -> episode.withBefore(on(episode, sequence)));
+                List.of(),
+                episode -> episode.withBefore(inTurn(episode, requests)));
     }
 
-    void addReferences(List<List<Request>> sequences) {
-        for (List<Request> sequence : distinct(sequences.stream())) {
+    void addReferences(List<Sequence> sequences) {
+        for (Sequence sequence : distinct(sequences.stream())) {
             String key =
                     add(
                             Purpose.REFERENCE,
                             supply.settleNanos(),
+                            sequence.sequel(),
                             episode -> {
-                                List<Request> requests = on(episode, sequence);
+                                List<Request> requests = inTurn(episode, sequence.requests());
                                 return requests.isEmpty()
                                         ? episode
                                         : episode.withBefore(
                                                         requests.subList(0, requests.size() - 1))
                                                 .withFirst(requests.getLast());
                             });
-            firstReferences.putIfAbsent(operations(sequence), key);
+            firstReferences.putIfAbsent(sequence.operations(), key);
         }
     }
 
-    String keyOfReference(List<Request> sequence) {
-        return Objects.requireNonNull(firstReferences.get(operations(sequence)));
+    String keyOfReference(List<Request> requests) {
+        return Objects.requireNonNull(firstReferences.get(new Sequence(requests).operations()));
     }
 
-    private void addTest(Interference interference, long retryDelayNanos) {
+    private void addTest(Interference interference, long retryDelayNanos, long longerNanos) {
+        Pairing pairing = interference.pairing();
+        if (pairing.awaitsSlowJob()) {
+            // The job is to find only the new key when it is held.
+            add(Purpose.WARM_UP, Holds.SLOW_JOB_NANOS, List.of(), episode -> episode);
+        }
         String key =
-                interference.pairing().isRetry()
-                        ? add(
-                                Purpose.RETRY,
-                                supply.check.waits() ? AFTER_RETRY_NANOS : supply.settleNanos(),
-                                episode -> retry(episode, interference, retryDelayNanos))
-                        : add(
-                                Purpose.RACE,
-                                supply.settleNanos(),
-                                episode ->
-                                        begin(episode, interference)
-                                                .withDisruption(
-                                                        new Disruption(
-                                                                interference.strike(), 0, true))
-                                                .withDuring(
-                                                        List.of(second(episode, interference, 0))));
+                add(
+                        interference.purpose(),
+                        pauseAfter(pairing),
+                        pairing.sequel(),
+                        episode -> {
+                            Episode test = design(episode, interference, retryDelayNanos);
+                            return pairing.purpose() == Purpose.WITH_JOB
+                                    ? test.changingStrike(hold ->
+                                            hold.lasting(hold.durationNanos() + longerNanos))
+                                    : test;
+                        });
         tested.put(key, interference);
+        if (interference.kind() == ListedExperiment.Kind.COMPARED_FAULT) {
+            for (int i = 0; i < STALE_CONNECTIONS; i++) {
+                addWarmUp(pairing.then(pairing.a()).requests());
+            }
+        }
     }
 
-    private Episode retry(Episode episode, Interference interference, long delayNanos) {
+    private long pauseAfter(Pairing pairing) {
+        boolean waits =
+                pairing.purpose().needsRecovery() && (supply.check.waits() || !pairing.isRetry());
+        return Math.max(waits ? AFTER_RETRY_NANOS : 0, supply.settleNanos());
+    }
+
+    private Episode design(Episode episode, Interference interference, long retryDelayNanos) {
+        Pairing pairing = interference.pairing();
+        Episode prepared = episode.withBefore(inTurn(episode, pairing.preparation()));
+        if (interference.followsAnswer()) {
+            return prepared.withBefore(inTurn(episode, pairing.then(pairing.a()).requests()))
+                    .withDisruption(interference.disruption());
+        }
+        if (pairing.overtakesOtherJob()) {
+            return prepared.withDisruption(interference.disruption())
+                    .withDuring(List.of(delayed(episode, pairing.a(), 0)));
+        }
+        // The trigger is armed with the request, so that the job of an earlier one does not reach
+        // it.
+        Episode begun =
+                prepared.withFirst(
+                                delayed(
+                                        episode,
+                                        interference.hit(),
+                                        isArmedByTime(interference) ? 0 : gapNanos))
+                        .withDisruption(interference.disruption())
+                        .changingStrike(strike ->
+                                new Strike(
+                                        strike.id(),
+                                        gapNanos,
+                                        strike.durationNanos(),
+                                        strike.fault(),
+                                        strike.choice(),
+                                        strike.course(),
+                                        null,
+                                        strike.trigger()));
+        if (pairing.isRace()) {
+            return begun.withDuring(List.of(delayed(episode, interference.other(), 0)));
+        }
+        if (pairing.purpose() == Purpose.REPEAT) {
+            return begun.withAfter(List.of(delayed(episode, pairing.a(), gapNanos)));
+        }
+        if (!pairing.isRetry()) {
+            return begun;
+        }
         List<Request> after = new ArrayList<>(on(episode, allReads()));
-        after.add(second(episode, interference, delayNanos));
-        return begin(episode, interference)
-                .withDisruption(new Disruption(interference.strike(), supply.settleNanos(), false))
-                .withRecovery(
+        after.add(delayed(episode, pairing.a(), retryDelayNanos));
+        return begun.withRecovery(
                         on(episode, supply.reads()).stream()
                                 .findFirst()
                                 .map(read -> new Recovery(read, List.of(), 0))
@@ -216,33 +324,111 @@ final class SerialTry {
                 .withAfter(after);
     }
 
+    /// The request waits for such a fault, which comes after the gap.
+    private static boolean isArmedByTime(Interference interference) {
+        Disruption disruption = interference.disruption();
+        return disruption != null && disruption.strike().trigger() == null;
+    }
+
     /// A control has the same hold, delay and reads, so that whatever depends on durations or counts the reads differs in it, too.
     private void addControl(Interference interference) {
+        Pairing pairing = interference.pairing();
         add(
                 Purpose.CONTROL,
-                supply.settleNanos(),
-                episode ->
-                        interference.pairing().isRetry()
-                                ? retry(episode, interference, LEASE_NANOS).withDisruption(null)
-                                : begin(episode, interference)
-                                        .withDisruption(
-                                                new Disruption(interference.strike(), 0, false))
-                                        .withAfter(List.of(second(episode, interference, 0))));
+                pauseAfter(pairing),
+                pairing.sequel(),
+                episode -> {
+                    if (!pairing.isRace() && !pairing.isRetry()) {
+                        return episode.withBefore(
+                                inTurn(episode, pairing.then(pairing.a()).requests()));
+                    }
+                    Episode test = design(episode, interference, leaseNanos());
+                    Disruption hold = Objects.requireNonNull(test.disruption());
+                    return pairing.isRetry()
+                            ? test.withDisruption(null)
+                                    .withFirst(delayed(episode, pairing.a(), gapNanos))
+                            : test.withDisruption(
+                                            new Disruption(hold.strike(), hold.waitNanos(), false))
+                                    .withDuring(List.of())
+                                    .withAfter(
+                                            List.of(
+                                                    delayed(
+                                                            episode,
+                                                            interference.other(),
+                                                            gapNanos)));
+                });
     }
 
-    private static Request second(Episode episode, Interference interference, long delayNanos) {
-        Request moved = RequestSupply.moved(interference.other(), episode.key());
-        return new Request(moved.client(), moved.operation(), delayNanos);
+    private void addJobOrders(Pairing pairing) {
+        for (JobOrder order : pairing.jobOrders()) {
+            add(
+                    Purpose.JOB_ORDER,
+                    supply.settleNanos(),
+                    pairing.sequel(),
+                    episode ->
+                            inOrder(
+                                    episode,
+                                    new Interference(pairing, order.isOfB(), order.hold(), 0)));
+        }
     }
 
-    private static Episode begin(Episode episode, Interference interference) {
-        return episode.withBefore(on(episode, interference.pairing().preparation()))
-                .withFirst(RequestSupply.moved(interference.hit(), episode.key()));
+    private Episode inOrder(Episode episode, Interference jobOrder) {
+        Pairing pairing = jobOrder.pairing();
+        if (jobOrder.disruption() != null) {
+            return design(episode, jobOrder, 0);
+        }
+        return episode.withBefore(
+                        inTurn(
+                                episode,
+                                pairing.isRace()
+                                        ? pairing.then(jobOrder.hit()).requests()
+                                        : pairing.preparation()))
+                .withFirst(
+                        delayed(
+                                episode,
+                                jobOrder.other(),
+                                pairing.isRace() ? 0 : Holds.SLOW_JOB_NANOS));
     }
 
-    private String add(Purpose purpose, long pauseNanos, Function<Episode, Episode> design) {
+    private void addLateRetries() {
+        tested.forEach((key, interference) -> {
+            if (interference.pairing().isRetry()) {
+                Episode late = Episode.of(Purpose.LATE_RETRY.label(), key);
+                episodes.add(
+                        late.withFirst(delayed(late, interference.hit(), 0))
+                                .withReads(AFTER_RETRY_NANOS, on(late, allReads())));
+            }
+        });
+    }
+
+    private String add(
+            Purpose purpose, long pauseNanos, List<Request> sequel, UnaryOperator<Episode> design) {
         Episode empty = Episode.of(purpose.label(), SerialKeys.key(episodes.size()));
-        episodes.add(design.apply(empty).withReads(pauseNanos, on(empty, allReads())));
+        Episode designed = design.apply(empty);
+        List<Request> reads = new ArrayList<>(inTurn(empty, sequel));
+        // No request proves the recovery of a single one, since it could repair the damage.
+        if (pauseNanos >= AFTER_RETRY_NANOS
+                && (purpose.needsRecovery() || purpose == Purpose.CONTROL)
+                && designed.after().isEmpty()) {
+            Collections.nCopies(STALE_CONNECTIONS, on(empty, supply.reads()))
+                    .forEach(reads::addAll);
+        }
+        for (Request read : allReads()) {
+            reads.add(
+                    delayed(
+                            empty,
+                            read,
+                            !sequel.isEmpty() && reads.size() == sequel.size()
+                                    ? supply.settleNanos()
+                                    : 0));
+        }
+        episodes.add(
+                designed.withBefore(
+                                Stream.concat(
+                                                on(empty, supply.openingsOfSecondKey()).stream(),
+                                                designed.before().stream())
+                                        .toList())
+                        .withReads(pauseNanos, reads));
         if (purpose != Purpose.WARM_UP) {
             comparedKeys.add(empty.key());
         }
@@ -268,11 +454,21 @@ final class SerialTry {
                             ? late.withReads(wait.toNanos(), on(late, allReads()))
                             : late.withReads(0, on(late, supply.reads())));
         }
+        comparedKeys.clear();
+    }
+
+    private static Request delayed(Episode episode, Request request, long delayNanos) {
+        return new Request(
+                request.client(),
+                RequestSupply.moved(request, episode.key()).operation(),
+                delayNanos);
+    }
+
+    private List<Request> inTurn(Episode episode, List<Request> requests) {
+        return requests.stream().map(request -> delayed(episode, request, gapNanos)).toList();
     }
 
     private static List<Request> on(Episode episode, List<Request> requests) {
-        return requests.stream()
-                .map(request -> RequestSupply.moved(request, episode.key()))
-                .toList();
+        return requests.stream().map(request -> delayed(episode, request, 0)).toList();
     }
 }

@@ -1,6 +1,9 @@
 package dev.ordeal.workloads.search.serial;
 
+import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.serial.Purpose;
+import dev.ordeal.checker.serial.RowsRead;
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.checker.serial.SerialKeys;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.fault.OutsideFault;
@@ -10,7 +13,8 @@ import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Episode.Request;
 import dev.ordeal.workloads.plan.Scenario;
-import java.util.ArrayList;
+import dev.ordeal.workloads.search.trace.RunTrace;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,22 +27,28 @@ import org.jspecify.annotations.Nullable;
 public final class SerialVariants {
     /// Which request meets a fault, and at which event.
     ///
-    /// @param trigger null for the fault of an outside service
+    /// @param trigger null if the fault waits for no event
     public record Moment(Operation request, @Nullable Trigger trigger) {}
 
     private SerialVariants() {}
 
-    /// The keys of the races and retries of a plan.
+    /// The keys of the tests of a plan.
     public static Map<Moment, List<String>> keysByMoment(Scenario plan) {
         return tests(plan)
                 .collect(
                         Collectors.groupingBy(
                                 test ->
                                         new Moment(
-                                                common(Objects.requireNonNull(test.first()))
-                                                        .operation(),
+                                                hitBy(test).operation(),
                                                 test.strike().map(Strike::trigger).orElse(null)),
                                 Collectors.mapping(Episode::key, Collectors.toList())));
+    }
+
+    private static Request hitBy(Episode test) {
+        Request first = test.first();
+        return first == null
+                ? SerialTry.requestsOf(test).getLast()
+                : RequestSupply.moved(first, SerialKeys.COMMON_KEY);
     }
 
     private static Stream<Episode> tests(Scenario plan) {
@@ -55,76 +65,140 @@ public final class SerialVariants {
         if (test == null) {
             return Optional.empty();
         }
-        Pairing pairing = pairing(test);
-        Map<String, StrikePoints> traces = SerialLesson.traces(stored, outcome);
-        StrikePoints ofA = trace(stored, traces, pairing.then(pairing.a())).orElse(null);
-        StrikePoints ofB = trace(stored, traces, pairing.then(pairing.b())).orElse(null);
-        if (ofA == null || ofB == null || List.of(ofA, ofB).contains(StrikePoints.UNTRACED)) {
-            return Optional.empty();
-        }
-        Interferences faults = new Interferences(stored.spec().services(), stored.spec().faults());
-        List<Interference> today = new ArrayList<>();
-        if (pairing.isRetry()) {
-            // A fix often leaves a single effect, which a search would not interrupt.
-            today.addAll(
-                    faults.crashes(
-                            pairing,
-                            Stream.concat(ofA.crashes().stream(), ofA.holds().stream())
-                                    .map(point ->
-                                            new StrikePoints.Point(
-                                                    point.service(), point.event(), point.nth(), 0))
-                                    .distinct()
-                                    .toList()));
-            tests(stored)
-                    .flatMap(episode -> episode.strike().stream())
-                    .filter(strike -> strike.fault() instanceof OutsideFault)
-                    .map(strike -> new Interference(pairing, false, strike.numbered(1), 0))
-                    .distinct()
-                    .forEach(today::add);
-        } else {
-            today.addAll(faults.holds(pairing, false, ofA, ofB.nanos()));
-            if (!pairing.a().operation().f().equals(pairing.b().operation().f())
-                    || !ofA.holds().equals(ofB.holds())) {
-                today.addAll(faults.holds(pairing, true, ofB, ofA.nanos()));
-            }
-        }
         RequestSupply supply = new RequestSupply(stored.spec());
         supply.rows.learnFrom(stored.plan().episodes().getFirst());
         // The search had met a rate limit.
         if (stored.plan().episodes().getFirst().pauseNanos() == RequestSupply.PACED_NANOS) {
             supply.slowDown();
         }
-        return today.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
+        Pairing pairing = pairing(test, supply.check);
+        Traces traces =
+                Traces.of(
+                        stored.plan().episodes(),
+                        EpisodeRecord.allIn(outcome.history()),
+                        RunTrace.ofApplication(outcome.trace().events(), stored.spec().services()));
+        StrikePoints ofA = trace(stored, traces, pairing.then(pairing.a())).orElse(null);
+        StrikePoints ofB = trace(stored, traces, pairing.then(pairing.b())).orElse(null);
+        if (ofA == null || ofB == null || List.of(ofA, ofB).contains(StrikePoints.UNTRACED)) {
+            return Optional.empty();
+        }
+        Stream.concat(
+                        traces.requests().values().stream().map(StrikePoints::footprint),
+                        Stream.of(traces.otherJobs().ofStart()))
+                .forEach(footprint -> supply.awaitJobs(footprint.jobNanos()));
+        Holds holds = new Holds(stored.spec().services(), supply.settleNanos());
+        Interruptions interruptions =
+                new Interruptions(
+                        stored.spec().services(), stored.spec().faults(), supply.settleNanos());
+        boolean areAlike =
+                pairing.a().operation().f().equals(pairing.b().operation().f())
+                        && ofA.holds().equals(ofB.holds());
+        List<Interference> today =
+                switch (pairing.purpose()) {
+                    case RACE -> holds.ofRace(pairing, ofA, ofB, areAlike);
+                    case RETRY -> retries(stored, pairing, ofA, interruptions);
+                    case WITH_JOB -> withJob(test, pairing, ofA, holds, traces.otherJobs());
+                    case REPEAT -> List.of(new Interference(pairing, false, null, 0));
+                    default ->
+                            interruptions
+                                    .afterAcknowledgement(
+                                            pairing.preparation(),
+                                            pairing.a(),
+                                            ofA,
+                                            supply.check.stubs())
+                                    .stream()
+                                    .filter(fault ->
+                                            fault.purpose() == pairing.purpose()
+                                                    && fault.faultName()
+                                                            .equals(
+                                                                    test.strike()
+                                                                            .orElseThrow()
+                                                                            .fault()
+                                                                            .text()))
+                                    .toList();
+                };
+        List<Interference> distinct =
+                List.copyOf(
+                        today.stream()
+                                .collect(
+                                        Collectors.toMap(
+                                                Interference::id,
+                                                one -> one,
+                                                (one, same) -> one,
+                                                LinkedHashMap::new))
+                                .values());
+        return Optional.of(distinct)
+                .filter(some -> !some.isEmpty())
+                .map(some ->
                         stored.withEpisodes(
-                                SerialTry.confirming(supply, today, /* isIrreversible= */ false)
+                                SerialTry.confirming(supply, some, /* isIrreversible= */ false)
                                         .episodes));
     }
 
-    private static Pairing pairing(Episode test) {
-        boolean isRetry = test.purpose().equals(Purpose.RETRY.label());
-        Request first = common(Objects.requireNonNull(test.first()));
-        return new Pairing(
-                "",
-                test.before().stream().map(SerialVariants::common).toList(),
-                first,
-                isRetry ? first : common(test.during().getFirst()),
-                isRetry);
+    /// A fix often leaves a single effect, which a search would not interrupt.
+    private static List<Interference> retries(
+            Scenario stored, Pairing pairing, StrikePoints trace, Interruptions interruptions) {
+        Stream<Interference> lostAnswers =
+                tests(stored)
+                        .flatMap(episode -> episode.strike().stream())
+                        .flatMap(strike ->
+                                strike.fault() instanceof OutsideFault(var failure, String route)
+                                        ? interruptions.atRoute(pairing, failure, route, trace)
+                                        : Stream.empty());
+        return Stream.concat(
+                        interruptions
+                                .crashes(
+                                        pairing,
+                                        Stream.concat(
+                                                        trace.crashes().stream(),
+                                                        trace.holds().stream())
+                                                .toList())
+                                .stream(),
+                        lostAnswers)
+                .toList();
     }
 
-    private static Request common(Request request) {
-        return RequestSupply.moved(request, SerialKeys.COMMON_KEY);
+    private static List<Interference> withJob(
+            Episode test, Pairing pairing, StrikePoints trace, Holds holds, Traces.OtherJobs jobs) {
+        if (test.first() != null) {
+            return holds.againstOwnJob(pairing.preparation(), pairing.a(), trace);
+        }
+        return Objects.requireNonNull(test.disruption()).waitNanos() == Holds.SLOW_JOB_NANOS
+                ? holds.ofSlowJobs(pairing.preparation(), "", pairing.a(), trace, jobs.slow())
+                : holds.ofJobOfStart(pairing.a(), trace, jobs.ofStart());
+    }
+
+    private static Pairing pairing(Episode test, SerialCheck check) {
+        Purpose purpose = Purpose.ofLabel(test.purpose()).orElseThrow();
+        List<Request> requests = SerialTry.requestsOf(test);
+        int size = requests.size();
+        if (!purpose.isRace()) {
+            return Pairing.single(purpose, requests.subList(0, size - 1), requests.getLast(), "");
+        }
+        List<Request> sequel =
+                test.reads().stream()
+                        .filter(sent ->
+                                !check.reads().contains(sent.operation().f())
+                                        && !sent.operation().f().equals(RowsRead.OPERATION)
+                                        && !sent.operation()
+                                                .f()
+                                                .startsWith(SerialCheck.readOfStub("")))
+                        .map(sent -> RequestSupply.moved(sent, SerialKeys.COMMON_KEY))
+                        .toList();
+        return Pairing.race(
+                        requests.subList(0, size - 2), requests.get(size - 2), requests.getLast())
+                .followedBy(sequel);
     }
 
     private static Optional<StrikePoints> trace(
-            Scenario stored, Map<String, StrikePoints> traces, List<Request> sequence) {
+            Scenario stored, Traces traces, Pairing.Sequence sequence) {
+        List<?> wanted = new Pairing.Sequence(sequence.requests()).operations();
         return stored.plan().episodes().stream()
                 .filter(episode ->
-                        traces.containsKey(episode.key())
-                                && SerialTry.sequenceOf(episode)
-                                        .equals(SerialTry.operations(sequence)))
-                .map(episode -> traces.get(episode.key()))
+                        new Pairing.Sequence(SerialTry.requestsOf(episode))
+                                .operations()
+                                .equals(wanted))
+                .flatMap(episode -> Stream.ofNullable(traces.requests().get(episode.key())))
                 .findFirst();
     }
 }

@@ -1,6 +1,8 @@
 package dev.ordeal.workloads.search.serial;
 
 import dev.ordeal.checker.EpisodeRecord;
+import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.virtual.protocol.Access;
 import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.search.trace.RequestTrace;
@@ -11,6 +13,7 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,10 +26,19 @@ import java.util.stream.Stream;
 /// @param crashes after these, a part of its work is done
 /// @param writes whether it may change data
 /// @param nanos how long it takes
-public record StrikePoints(List<Point> holds, List<Point> crashes, boolean writes, long nanos)
+/// @param footprint missing in the journals of 0.3.0
+/// @param hasOccasionalWrites whether only some of its references make a write, which therefore gets no hold
+public record StrikePoints(
+        List<Point> holds,
+        List<Point> crashes,
+        boolean writes,
+        long nanos,
+        Footprint footprint,
+        boolean hasOccasionalWrites)
         implements Serializable {
     /// For a request that came after its run had stopped keeping events.
-    static final StrikePoints UNTRACED = new StrikePoints(List.of(), List.of(), true, 0);
+    static final StrikePoints UNTRACED =
+            new StrikePoints(List.of(), List.of(), true, 0, Footprint.NONE, false);
 
     private static final int HOLDS_PER_RANK = 12;
     private static final int CRASHES_PER_RANK = 6;
@@ -34,10 +46,26 @@ public record StrikePoints(List<Point> holds, List<Point> crashes, boolean write
     /// Most disk events of a request are alike.
     private static final int DISK_EVENTS_PER_RANK = 4;
 
+    public StrikePoints {
+        footprint = Objects.requireNonNullElse(footprint, Footprint.NONE);
+    }
+
     /// A [Step] as a trigger names it.
     ///
     /// @param rank from 0. A search tries one rank of all requests before the next
     public record Point(String service, String event, int nth, int rank) implements Serializable {
+        static Point of(Step step) {
+            return new Point(step.service(), step.event(), step.nth(), 0);
+        }
+
+        Point ranked(int other) {
+            return new Point(service, event, nth, other);
+        }
+
+        Trigger trigger(Services services, boolean isAfter) {
+            return new Trigger(event, nth, isAfter).at(services.named(service));
+        }
+
         boolean isOfDisk() {
             return Event.isOfDisk(event);
         }
@@ -45,36 +73,87 @@ public record StrikePoints(List<Point> holds, List<Point> crashes, boolean write
 
     /// @param references equal ones, whose first request is the one to trace. Only what all of them have counts, since periodic jobs
     ///     make calls too
-    static StrikePoints of(List<EpisodeRecord> references, RunTrace run) {
+    /// @param delayNanos of that request
+    /// @param isPoll whether a service takes a step while it has nothing to do
+    static StrikePoints of(
+            List<EpisodeRecord> references, long delayNanos, RunTrace run, Predicate<Step> isPoll) {
         EpisodeRecord first = references.getFirst();
         List<EpisodeRecord> traced =
                 references.stream().filter(one -> run.reaches(one.endNanos())).toList();
+        if (traced.isEmpty()) {
+            return UNTRACED;
+        }
         List<RequestTrace> around =
                 traced.stream()
                         .flatMap(one ->
                                 Stream.of(
-                                        run.between(one.beginNanos(), one.requestsNanos() - 1),
+                                        run.between(
+                                                one.beginNanos(),
+                                                one.requestsNanos() + delayNanos - 1),
                                         run.between(one.readsNanos(), one.endNanos())))
                         .toList();
-        long nanos = first.recoveryNanos() - first.requestsNanos();
-        return traced.stream()
-                .map(one ->
-                        run.ofRequest(one.requestsNanos(), one.recoveryNanos(), one.readsNanos()))
-                .reduce((common, other) -> common.keeping(other::has))
-                .map(trace ->
-                        of(
-                                trace,
-                                step -> around.stream().allMatch(other -> other.has(step)),
-                                nanos))
-                .orElse(UNTRACED);
+        List<RequestTrace> traces =
+                traced.stream()
+                        .map(one ->
+                                run.ofRequest(
+                                        one.requestsNanos() + delayNanos,
+                                        one.recoveryNanos(),
+                                        one.readsNanos() - 1))
+                        .map(trace -> trace.keeping(isOfJob(trace).and(isPoll).negate()))
+                        .toList();
+        RequestTrace common =
+                traces.stream().reduce((kept, other) -> kept.keeping(other::has)).orElseThrow();
+        StrikePoints points =
+                of(
+                        common,
+                        step -> around.stream().allMatch(other -> other.has(step)),
+                        first.recoveryNanos() - first.requestsNanos() - delayNanos);
+        boolean hasOccasionalWrites =
+                traces.stream()
+                        .anyMatch(trace ->
+                                trace.steps().stream()
+                                        .filter(isOfJob(trace).negate())
+                                        .anyMatch(step ->
+                                                step.isCall()
+                                                        && step.isDecodedCall()
+                                                        && step.role().isEffect()
+                                                        && !common.has(step)));
+        return new StrikePoints(
+                points.holds,
+                points.crashes,
+                points.writes,
+                points.nanos,
+                points.footprint,
+                hasOccasionalWrites);
+    }
+
+    /// A worker is neither called nor does it answer the client. It may begin its job before the answer has arrived.
+    private static Predicate<Step> isOfJob(RequestTrace trace) {
+        Set<String> answering =
+                trace.steps().stream()
+                        .filter(step -> step.kind() == Step.Kind.ANSWER)
+                        .map(Step::service)
+                        .collect(Collectors.toSet());
+        Set<String> called =
+                trace.steps().stream()
+                        .filter(Step::isCall)
+                        .map(Step::peer)
+                        .collect(Collectors.toSet());
+        return step ->
+                trace.isLate(step)
+                        || (step.isCall()
+                                && !answering.isEmpty()
+                                && !answering.contains(step.service())
+                                && !called.contains(step.service()));
     }
 
     /// Chooses among the steps of a trace.
     ///
     /// @param isRoutine whether the requests that create and read a key have this step too
     public static StrikePoints of(RequestTrace whole, Predicate<Step> isRoutine, long nanos) {
-        RequestTrace trace = withoutProxy(whole);
-        List<Step> own = trace.steps().stream().filter(step -> !trace.isLate(step)).toList();
+        Predicate<Step> isOfJob = isOfJob(whole);
+        RequestTrace trace = withoutProxy(whole, isOfJob);
+        List<Step> own = trace.steps().stream().filter(isOfJob.negate()).toList();
         List<Step> calls = own.stream().filter(Step::isCall).toList();
         List<Step> effects = calls.stream().filter(call -> call.role().isEffect()).toList();
         List<Step> ofDisk = onOwnDisks(own);
@@ -99,20 +178,25 @@ public record StrikePoints(List<Point> holds, List<Point> crashes, boolean write
                                 ranked(laterChanges(ofDisk), DISK_EVENTS_PER_RANK, 0))),
                 byRank(
                         List.of(
-                                ranked(interruptedCalls(trace), CRASHES_PER_RANK, isPromising),
+                                ranked(
+                                        interruptedCalls(trace, isOfJob),
+                                        CRASHES_PER_RANK,
+                                        isPromising),
                                 ranked(
                                         ofDisk.stream().filter(Step::endsChangeOfFiles).toList(),
                                         DISK_EVENTS_PER_RANK,
                                         0))),
                 !effects.isEmpty() || !ofDisk.isEmpty(),
-                nanos);
+                nanos,
+                Footprint.of(trace, isOfJob, ofDisk),
+                false);
     }
 
     /// A proxy makes one call, which passes the request itself on. Nothing has happened yet at that call.
-    private static RequestTrace withoutProxy(RequestTrace trace) {
+    private static RequestTrace withoutProxy(RequestTrace trace, Predicate<Step> isOfJob) {
         List<Step> calls =
                 trace.steps().stream()
-                        .filter(step -> step.isCall() && !trace.isLate(step))
+                        .filter(step -> step.isCall() && !isOfJob.test(step))
                         .toList();
         if (calls.isEmpty()) {
             return trace;
@@ -144,17 +228,14 @@ public record StrikePoints(List<Point> holds, List<Point> crashes, boolean write
     }
 
     /// After the last effect of the request itself, nothing is left to do. A job in the background may still be handed out again.
-    private static List<Step> interruptedCalls(RequestTrace trace) {
+    private static List<Step> interruptedCalls(RequestTrace trace, Predicate<Step> isOfJob) {
         List<Step> effects =
                 trace.steps().stream()
                         .filter(step ->
                                 step.isCall()
                                         && (step.access().commits() || step.role() == Role.WRITE))
                         .collect(Collectors.toCollection(ArrayList::new));
-        effects.reversed().stream()
-                .filter(step -> !trace.isLate(step))
-                .findFirst()
-                .ifPresent(effects::remove);
+        effects.reversed().stream().filter(isOfJob.negate()).findFirst().ifPresent(effects::remove);
         return effects;
     }
 

@@ -58,7 +58,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs the planners, journals, corpus and shard files of a search on a [ModelService], and compares the list with what the model was asked.
 final class AccountingTest {
-    private static final List<String> OPERATIONS = List.of("add", "buy", "like", "pay", "tag");
+    private static final List<String> OPERATIONS = List.of("bid", "buy", "like", "pay", "tag");
     private static final String CHECK = "names are unique";
 
     /// Each operation is held at each write, with each operation as the other request.

@@ -98,7 +98,8 @@ public final class ModelService {
                                                 with(own, Behaviour.values()),
                                                 "it got different answers")
                                         : result(pair, own, confirms)));
-        return new SerialLesson("", results, Map.of(), Map.of(), isThrottled);
+        return new SerialLesson(
+                "", results, Map.of(), Map.of(), Traces.OtherJobs.NONE, isThrottled);
     }
 
     private static SerialLesson surveyed(List<Episode> episodes) {
@@ -109,16 +110,18 @@ public final class ModelService {
                         .toList();
         SerialLesson.Sample sample =
                 new SerialLesson.Sample(
-                        new SerialHistory.Effect(List.of("item"), false, ""),
-                        new StrikePoints(holds, holds.subList(0, 1), true, 1),
+                        new SerialHistory.Effect(List.of("item"), false, true, ""),
+                        new StrikePoints(
+                                holds, holds.subList(0, 1), true, 1, Footprint.NONE, false),
                         List.of());
         return new SerialLesson(
                 "",
                 List.of(),
                 episodes.stream()
-                        .filter(episode -> episode.first() != null)
+                        .filter(episode -> episode.first() != null && !hit(episode).equals("item"))
                         .collect(Collectors.toMap(Episode::key, episode -> sample)),
                 Map.of(),
+                Traces.OtherJobs.NONE,
                 false);
     }
 
