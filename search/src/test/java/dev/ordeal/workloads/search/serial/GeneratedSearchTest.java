@@ -1,0 +1,97 @@
+package dev.ordeal.workloads.search.serial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.search.Specs;
+import dev.ordeal.workloads.search.Tolerance;
+import dev.ordeal.workloads.search.experiment.EarlierSearches;
+import dev.ordeal.workloads.search.experiment.ExperimentList;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The whole serial search, with its real planner and check, against [BruteForce].
+final class GeneratedSearchTest {
+    private static final int SEEDS =
+            Integer.getInteger("ordeal.services", Boolean.getBoolean("ordeal.nightly") ? 500 : 25);
+
+    private static final String DESCRIPTION =
+            """
+            services:
+              db: {start: [sleep, "1"], ports: [5000]}
+              api: {start: [sleep, "1"], ports: {client: 8000}}
+              worker: {start: [sleep, "1"]}
+            serial: true
+            settle: 1s
+            operations:
+              buy: {http: "POST /{key}/buy", refused: [409]}
+              pay: {http: "POST /{key}/pay", refused: [409]}
+              item: {http: "GET /{key}", at: end}
+            """;
+
+    @TempDir private Path directory;
+
+    @Test
+    void theSearchAccusesExactlyWhatIsWrong() throws IOException {
+        RunSpec spec =
+                Specs.ofOperations(
+                        Files.writeString(directory.resolve("ordeal.yaml"), DESCRIPTION), 3);
+        List<Fault> crashes = Tolerance.parse("kill:api,kill:worker", spec);
+        List<String> disagreements = new ArrayList<>();
+        Set<String> everWrong = new TreeSet<>();
+        int passed = 0;
+        for (int seed = 0; seed < SEEDS; seed++) {
+            TinyService service = TinyService.of(seed);
+            Set<String> wrong = new BruteForce(service).wrong();
+            SerialSummary summary = search(service, spec, crashes);
+            Set<String> missed = new TreeSet<>(wrong);
+            missed.removeAll(summary.violated());
+            // What a delay alone damages is reported for the request and its job, and not again for
+            // each race of that request.
+            summary.violated().stream()
+                    .filter(name -> name.endsWith(" + background job"))
+                    .forEach(name ->
+                            missed.removeIf(race ->
+                                    !race.endsWith(" job")
+                                            && List.of(race.split(" \\+ "))
+                                                    .contains(name.split(" ", -1)[0])));
+            if (!missed.isEmpty()
+                    || !wrong.containsAll(summary.violated())
+                    || !summary.notReached().isEmpty()
+                    || !summary.suspected().isEmpty()) {
+                disagreements.add(
+                        "seed %s: %s is wrong in %s, but %s"
+                                .formatted(seed, service, wrong, summary));
+            }
+            everWrong.addAll(wrong);
+            passed += summary.passed().size();
+        }
+
+        assertThat(disagreements).isEmpty();
+        assertThat(everWrong).contains("buy + pay", "pay + pay", "buy + item", "interrupted buy");
+        assertThat(passed).isGreaterThan(2 * SEEDS);
+    }
+
+    private static SerialSummary search(TinyService service, RunSpec spec, List<Fault> faults) {
+        ExperimentList list = new ExperimentList(EarlierSearches.NONE, List.of());
+        SerialSearch search = new SerialSearch(spec, faults, pair -> true, list);
+        while (search.hasTurn()) {
+            SerialSearch.Turn turn = search.takeTurn();
+            search.learn(turn, TinyRun.of(service, spec, turn.episodes()));
+            while (search.nextConfirmation().isPresent()) {
+                turn = search.nextConfirmation().orElseThrow();
+                search.learnConfirmation(
+                        turn.experiments(), TinyRun.of(service, spec, turn.episodes()));
+            }
+        }
+        return SerialSummary.of(list.account());
+    }
+}
