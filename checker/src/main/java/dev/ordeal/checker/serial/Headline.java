@@ -57,7 +57,9 @@ record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells ce
 
     Anomaly.Contradiction ofServerError() {
         return new Anomaly.Contradiction(
-                outcome() + ". One at a time, no request gets that error", List.of(), false);
+                "%s. %s, no request gets that error".formatted(outcome(), comparison()),
+                List.of(),
+                false);
     }
 
     private String comparison() {
@@ -116,7 +118,7 @@ record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells ce
             return "the second copy " + ended(second);
         }
         if (pair.countsOnce()) {
-            return first.actor().name() + " succeeded";
+            return first.actor().name() + " " + ended(first);
         }
         if (pair.isRetry()) {
             return first.isDone() && second.isDone()

@@ -57,7 +57,7 @@ final class Mismatch {
         Sent first = episode.first();
         Sent second = episode.second();
         if (pair.countsOnce()) {
-            return List.of(List.of(first));
+            return first.isDone() ? List.of(List.of(first)) : List.of(List.of(first), List.of());
         }
         List<List<Sent>> orders =
                 new ArrayList<>(List.of(List.of(first, second), List.of(second, first)));
@@ -207,11 +207,13 @@ final class Mismatch {
         return all;
     }
 
-    private static Row answers(String field, List<KeyHistory> serial, KeyHistory episode) {
+    private Row answers(String field, List<KeyHistory> serial, KeyHistory episode) {
         return new Row(
                 field,
                 Stream.concat(serial.stream(), Stream.of(episode))
-                        .map(shown -> answer(shown.first()) + " and " + answer(shown.second()))
+                        .map(shown ->
+                                (pair.countsOnce() ? "" : answer(shown.first()) + " and ")
+                                        + answer(shown.second()))
                         .toList());
     }
 

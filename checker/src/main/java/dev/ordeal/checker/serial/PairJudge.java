@@ -109,7 +109,9 @@ final class PairJudge {
             doubts.add(unusable.get());
         } else if (pair.isRetry() && episode.second().answer() == Answer.NONE) {
             doubts.add("the retry got no answer after " + episode.fault());
-        } else if (pair.countsOnce() && !episode.first().isDone()) {
+        } else if (pair.countsOnce()
+                && !isJudgedAlone(episode.first())
+                && !hasErrorOfRace(episode)) {
             // It could have claimed a success, and has not.
             matched.add(episode.key());
         } else {
@@ -122,6 +124,12 @@ final class PairJudge {
                                             .add(new Seen(anomaly, episode)),
                             () -> addMatch(episode));
         }
+    }
+
+    /// A fault may leave a failed request half done. But if its own job makes it fail with a refusal, it must count wholly or not at all.
+    private boolean isJudgedAlone(Sent request) {
+        return request.isDone()
+                || (pair.purpose() == Purpose.WITH_JOB && request.answer() == Answer.REFUSED);
     }
 
     private static boolean tookEffect(KeyHistory test) {
@@ -146,14 +154,12 @@ final class PairJudge {
         Mismatch mismatch =
                 new Mismatch(pair, references, episode, episode.rounds().getLast(), fields);
         return mismatch.anomaly()
+                .filter(wrong -> !pair.countsOnce() || isJudgedAlone(episode.first()))
                 .filter(wrong ->
                         !controls.explainByOrderOfJob(episode, fields)
                                 && !isCompletedLater(episode, fields))
                 .or(() ->
-                        pair.isRace()
-                                        && !fields.contains(SerialCheck.SERVER_ERRORS)
-                                        && Stream.of(episode.first(), episode.second())
-                                                .anyMatch(sent -> isErrorOfRace(sent, episode))
+                        !fields.contains(SerialCheck.SERVER_ERRORS) && hasErrorOfRace(episode)
                                 ? Optional.of(mismatch.serverError())
                                 : Optional.empty());
     }
@@ -164,6 +170,12 @@ final class PairJudge {
         return later != null
                 && !episode.second().isDone()
                 && new Mismatch(pair, references, episode, later, fields).anomaly().isEmpty();
+    }
+
+    private boolean hasErrorOfRace(KeyHistory episode) {
+        return pair.purpose().overlaps()
+                && Stream.of(episode.first(), episode.second())
+                        .anyMatch(sent -> isErrorOfRace(sent, episode));
     }
 
     /// A database that aborts a transaction asks for a retry, and a timeout only says that the hold was long.

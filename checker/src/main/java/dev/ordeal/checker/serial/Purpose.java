@@ -63,6 +63,11 @@ public enum Purpose {
         return this == RACE || this == JOB_RACE;
     }
 
+    /// Whether a request overlaps another one, or a job.
+    public boolean overlaps() {
+        return isRace() || this == WITH_JOB;
+    }
+
     public boolean hasSingleRequest() {
         return this == WITH_JOB || this == FAULT || this == STORE_CRASH;
     }

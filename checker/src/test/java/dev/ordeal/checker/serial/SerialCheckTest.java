@@ -508,6 +508,9 @@ final class SerialCheckTest {
         "FAULT, 200, 1, 1 of 1 pairs",
         "FAULT, 500, 0, 1 of 1 pairs",
         "WITH_JOB, 200, 2, wrong state: in add + background job",
+        "WITH_JOB, 500, 0, server error: in add + background job",
+        "WITH_JOB, 409, 0, 1 of 1 pairs",
+        "WITH_JOB, 409, 5, wrong state",
         "STORE_CRASH, 200, 0, lost data",
         "REPEAT, 200, 2, duplicate: after repeated add",
         "REPEAT, 200, 1, 1 of 1 pairs"

@@ -268,7 +268,7 @@ final class EpisodeRunner {
                                     orElse(afterNanos, now),
                                     orElse(readsNanos, now),
                                     now,
-                                    isRace() && cluster.abortedTransactions() > earlierAborts)
+                                    overlaps() && cluster.abortedTransactions() > earlierAborts)
                             .event());
             boolean isBroken =
                     ending == Ending.NOT_RECOVERED
@@ -285,8 +285,8 @@ final class EpisodeRunner {
                     : Optional.empty();
         }
 
-        private boolean isRace() {
-            return Purpose.ofLabel(episode.purpose()).filter(Purpose::isRace).isPresent();
+        private boolean overlaps() {
+            return Purpose.ofLabel(episode.purpose()).filter(Purpose::overlaps).isPresent();
         }
 
         private static long orElse(long nanos, long ifNever) {

@@ -41,13 +41,19 @@ record BruteForce(TinyService service) {
             }
             if (preemptions(request)
                     .map(point -> race(request, point, null))
-                    .anyMatch(delayed ->
-                            delayed.successes().getFirst()
-                                    && !delayed.data.equals(inTurn(request).data))) {
+                    .anyMatch(delayed -> isWrongAlone(request, delayed))) {
                 wrong.add(request + " + background job");
             }
         }
         return wrong;
+    }
+
+    /// A refused request may count or not.
+    private boolean isWrongAlone(String request, Ending delayed) {
+        int status = delayed.statuses.getFirst();
+        return status == 500
+                || (!delayed.data.equals(inTurn(request).data)
+                        && (status == 200 || !delayed.data.equals(inTurn().data)));
     }
 
     /// The request or its job, when it has made so many calls.

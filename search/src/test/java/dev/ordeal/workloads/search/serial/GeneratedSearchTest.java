@@ -54,6 +54,7 @@ final class GeneratedSearchTest {
             SerialSummary summary = search(service, spec, crashes);
             Set<String> missed = new TreeSet<>(wrong);
             missed.removeAll(summary.violated());
+            missed.addAll(summary.suspected());
             // What a delay alone damages is reported for the request and its job, and not again for
             // each race of that request.
             summary.violated().stream()
@@ -65,8 +66,7 @@ final class GeneratedSearchTest {
                                                     .contains(name.split(" ", -1)[0])));
             if (!missed.isEmpty()
                     || !wrong.containsAll(summary.violated())
-                    || !summary.notReached().isEmpty()
-                    || !summary.suspected().isEmpty()) {
+                    || !summary.notReached().isEmpty()) {
                 disagreements.add(
                         "seed %s: %s is wrong in %s, but %s"
                                 .formatted(seed, service, wrong, summary));

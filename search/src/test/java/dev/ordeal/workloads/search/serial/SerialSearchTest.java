@@ -160,6 +160,42 @@ final class SerialSearchTest {
     }
 
     @Test
+    void aSurveyThatEndsEarlyIsRepeatedOnce() throws IOException {
+        ExperimentList list = new ExperimentList(earlier, List.of());
+        SerialSearch search =
+                new SerialSearch(
+                        ModelService.describe(directory, List.of("like")),
+                        List.of(),
+                        pair -> true,
+                        list);
+
+        search.learn(search.takeTurn(), SerialLesson.NONE);
+        SerialSearch.Turn again = search.takeTurn();
+        search.learn(again, service.run(again.episodes()));
+
+        assertThat(again.experiments()).isEmpty();
+        assertThat(SerialSummary.of(list.account()).notReached()).contains(LIKES);
+    }
+
+    @Test
+    void anInheritedAnomalyStaysOpenIfItsRequestCannotBeComparedToday() throws IOException {
+        at(LIKES, 0, Behaviour.ELUSIVE);
+        search();
+        ExperimentList list = new ExperimentList(earlier, List.of());
+        SerialSearch search =
+                new SerialSearch(
+                        ModelService.describe(directory, List.of("like")),
+                        List.of(),
+                        pair -> true,
+                        list);
+
+        search.learn(search.takeTurn(), SerialLesson.NONE.withProblem(""));
+
+        assertThat(SerialSummary.of(list.account()).whyUndecided())
+                .contains("seen, but not confirmed", "its references did not run");
+    }
+
+    @Test
     void eachShardGetsSomePairsOfARequestWithItself() {
         assertThat(Stream.of("add", "buy", "close", "edit", "like", "move", "pay", "tag"))
                 .map(name -> SerialSearch.shardOf(SerialCheck.pairName(name, name), 2))
