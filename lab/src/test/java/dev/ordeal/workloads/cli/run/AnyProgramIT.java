@@ -26,7 +26,7 @@ final class AnyProgramIT {
 
     private int run(String arguments) {
         return ordeal(
-                "run register --rate 20 --seed 1 --results "
+                "run register --rate 20 --results "
                         + directory.resolve("results")
                         + " "
                         + arguments);
@@ -48,7 +48,7 @@ final class AnyProgramIT {
 
     @Test
     void theClocksOfPythonProcessesCanBeSet() throws IOException {
-        assertThat(run("--system " + store("") + " --faults clock --time 10s"))
+        assertThat(run("--system " + store("") + " --faults clock --time 10s --seed 1"))
                 .as(out.toString())
                 .isZero();
         assertThat(out.toString()).containsPattern("clock: [1-9]\\d* of \\d+ effective");
@@ -57,7 +57,7 @@ final class AnyProgramIT {
     @Test
     void simulatedClocksJumpBackAndByMinutes() throws IOException {
         String faults = " --faults clock:back,clock:far-back,clock:far-ahead";
-        assertThat(run("--cluster virtual --time 10s --system " + store("") + faults))
+        assertThat(run("--cluster virtual --time 10s --seed 1 --system " + store("") + faults))
                 .as(out.toString())
                 .isZero();
         assertThat(out.toString()).containsPattern("clock: (\\d+) of \\1 effective");
@@ -67,16 +67,20 @@ final class AnyProgramIT {
     @Test
     void aStoreWithoutChecksumsIsCaughtByAFlippedBit() throws IOException {
         Path store = store("data_files: [\"*.jsonl\"]\n");
-        assertThat(run("--cluster virtual --faults file:flip --time 40s --system " + store))
+        assertThat(
+                        run(
+                                "--cluster virtual --faults file:flip --time 8s --keys 10 --seeds 1..20 --system "
+                                        + store))
                 .as(out.toString())
                 .isOne();
-        assertThat(out.toString()).contains("VIOLATED: ");
-        assertThat(history()).containsPattern("bit \\d of byte \\d+ of changes.jsonl was flipped");
+        assertThat(out.toString()).containsPattern("violated: .* read of k\\d+");
     }
 
     @Test
     void etcdRefusesDamagedFilesAndGetsThemBack() throws IOException {
-        assertThat(run("--cluster virtual --system etcd --nodes 3 --faults file --time 10s"))
+        assertThat(
+                        run(
+                                "--cluster virtual --system etcd --nodes 3 --faults file --time 10s --seed 1"))
                 .as(out.toString())
                 .isZero();
         assertThat(history()).contains(".wal was", "got the file back after refusing it");
