@@ -10,15 +10,25 @@ import dev.ordeal.junit.OrdealTest;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Command;
+import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
+import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.fault.FileDamage;
 import dev.ordeal.nemesis.fault.Impairment;
 import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.cli.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,17 +113,33 @@ final class AnyImageIT {
         assertThat(run(wall, "--cluster docker --time 120s --faults partition,clock:freeze"))
                 .as(out.toString())
                 .isOne();
-        assertThat(out.toString()).containsPattern("violated +linearizable register");
+        assertThat(out.toString()).containsPattern("VIOLATED: .*stale read");
     }
 
     @Test
-    void aFileOfAnotherUserIsDamagedAndRestored() throws IOException {
-        assertThat(run(description(), "--cluster docker --time 20s --faults file:flip"))
-                .as(out.toString())
-                .isZero();
-        assertThat(directory.resolve("results/latest/history.jsonl"))
-                .content()
-                .contains("of changes was flipped on n1, and it got the file back");
+    void aFileOfAnotherUserIsDamagedAndRestored() throws Exception {
+        TestedSystem system =
+                Systems.named(SOURCES.resolve("ordeal.yaml").toString()).orElseThrow();
+        EventLoop loop = new EventLoop();
+        try (LiveCluster cluster =
+                        DockerCluster.create(new ClusterSpec(3, directory, system), loop);
+                HttpClient http = HttpClient.newHttpClient()) {
+            loop.runUntil(cluster.start());
+            var key =
+                    HttpRequest.newBuilder(
+                            URI.create("http://" + cluster.clientAddress(N1) + "/keys/x"));
+            HttpRequest write = key.copy().PUT(BodyPublishers.ofString("7")).build();
+            assertThat(http.send(write, BodyHandlers.ofString()).statusCode()).isEqualTo(200);
+
+            Injection flip =
+                    new Injection.FilesDamaged(FileDamage.Kind.FLIP, new TreeSet<>(Set.of(N1)));
+            loop.runUntil(cluster.strike(flip));
+            loop.runUntil(cluster.heal(flip));
+
+            assertThat(loop.runUntil(cluster.probe(flip, false)).evidence())
+                    .contains("of changes was flipped on n1, and it got the file back");
+            assertThat(http.send(key.build(), BodyHandlers.ofString()).body()).isEqualTo("7");
+        }
     }
 
     @Test
@@ -124,7 +150,7 @@ final class AnyImageIT {
                     """
                       %1$s:
                         image: %2$s
-                        user: root
+                        user: "0"
                         command: [/leases, -id=%1$s, "-listen=:8000", "-nodes=n1:8000,n2:8000,n3:8000", -data=/]
                         ports: ["127.0.0.1::8000"]
                     """

@@ -129,8 +129,11 @@ public final class ContainerFaults implements AutoCloseable {
 
     /// Whether the node must have a fault as soon as it runs.
     boolean awaitsStart(NodeId id) {
-        return clocks.isShifted(id)
-                || nodes.keySet().stream().anyMatch(to -> !impairment(id, to).isEmpty());
+        return clocks.isShifted(id) || hasImpairedLinks(id);
+    }
+
+    private boolean hasImpairedLinks(NodeId from) {
+        return nodes.keySet().stream().anyMatch(to -> !impairment(from, to).isEmpty());
     }
 
     /// Gives a container that was just started its helper, and the faults that are in force.
@@ -221,13 +224,13 @@ public final class ContainerFaults implements AutoCloseable {
     private void reachLinks(NodeId id, Node node) {
         node.lock.lock();
         try {
-            String wanted = wantedLinks(id, node);
-            if (wanted.equals(node.links)) {
-                return;
-            }
-            HelperProcess helper = node.helper;
-            if (helper == null || !node.failure.isEmpty()) {
+            if (!node.failure.isEmpty() && hasImpairedLinks(id)) {
                 throw new IOException(node.failure);
+            }
+            String wanted = wantedLinks(id, node);
+            HelperProcess helper = node.helper;
+            if (helper == null || wanted.equals(node.links)) {
+                return;
             }
             node.links = "unknown";
             helper.ask("links" + wanted);
