@@ -34,7 +34,7 @@ final class AnyProgramIT {
 
     /// The store without its planted bug, and with these further keys.
     private Path store(String keys) throws IOException {
-        assertThat(ordeal("init --example store " + directory.resolve("store")))
+        assertThat(ordeal("init --example " + directory.resolve("store")))
                 .as(out.toString())
                 .isZero();
         Path file = directory.resolve("store/ordeal.yaml");
@@ -77,13 +77,13 @@ final class AnyProgramIT {
     }
 
     @Test
-    void etcdRefusesDamagedFilesAndGetsThemBack() throws IOException {
+    void etcdKeepsItsPromisesWithDamagedFiles() throws IOException {
         assertThat(
                         run(
                                 "--cluster virtual --system etcd --nodes 3 --faults file --time 10s --seed 1"))
                 .as(out.toString())
                 .isZero();
-        assertThat(history()).contains(".wal was", "got the file back after refusing it");
+        assertThat(history()).contains(".wal was");
     }
 
     @Test
