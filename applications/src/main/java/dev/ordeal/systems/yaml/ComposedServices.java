@@ -62,6 +62,11 @@ public final class ComposedServices {
         check(section.keys());
     }
 
+    /// The name of the project's database, if it has one that `database: {service: NAME}` describes.
+    public static Optional<String> databaseOf(ComposeFile file) {
+        return DatabaseSection.onlyServerIn(file);
+    }
+
     /// Reads the files of a project with the user's variables.
     ///
     /// @throws InvalidSystemException with all its problems

@@ -3,6 +3,7 @@ package dev.ordeal.systems.yaml;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
+import dev.ordeal.systems.compose.ComposeFile;
 import dev.ordeal.systems.compose.ComposeService;
 import dev.ordeal.systems.operations.Database;
 import dev.ordeal.systems.operations.Database.Driver;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +25,27 @@ record DatabaseSection(Database login, String service, int port) {
     private static final int POSTGRESQL_PORT = 5432;
     private static final int MARIADB_PORT = 3306;
 
+    private static final Pattern SERVER_IMAGE =
+            Pattern.compile(
+                    "(.*[/-])?(postgres(ql)?|postgis|pgvector|timescaledb|mysql|mariadb)([:@].*)?");
+    private static final Pattern SERVER_NAME =
+            Pattern.compile("db|database|postgres(ql)?|mysql|mariadb");
+
     /// What a description says of the service.
     ///
     /// @param program its image, or its command
     private record Server(String program, Map<String, String> environment, List<Integer> ports) {
+        static Server of(ComposeService service) {
+            return new Server(service.image.name(), service.environment(), service.ports);
+        }
+
+        boolean tellsLogin() {
+            return environment.keySet().stream().noneMatch(name -> name.endsWith("_FILE"))
+                    && (driver().equals(Optional.of(Driver.POSTGRESQL))
+                            || environment.containsKey("MARIADB_DATABASE")
+                            || environment.containsKey("MYSQL_DATABASE"));
+        }
+
         Optional<Driver> driver() {
             String hints = program + " " + environment.keySet();
             boolean isPostgresql =
@@ -79,6 +98,21 @@ record DatabaseSection(Database login, String service, int port) {
                 });
     }
 
+    /// The one service of a project that is certainly a database, if its variables tell how to log in.
+    static Optional<String> onlyServerIn(ComposeFile file) {
+        List<ComposeService> servers =
+                file.services().stream()
+                        .filter(service ->
+                                SERVER_IMAGE.matcher(service.image.name()).matches()
+                                        || SERVER_NAME.matcher(service.name).matches())
+                        .filter(service -> Server.of(service).driver().isPresent())
+                        .toList();
+        return servers.stream()
+                .filter(service -> servers.size() == 1 && Server.of(service).tellsLogin())
+                .map(service -> service.name)
+                .findFirst();
+    }
+
     private static DatabaseSection atClientPort(Section section) {
         section.require("driver");
         Driver driver = section.choice("driver", Driver.class).orElse(Driver.POSTGRESQL);
@@ -101,10 +135,7 @@ record DatabaseSection(Database login, String service, int port) {
         if (attached instanceof ComposedNodes nodes) {
             containers = nodes.readFile().services();
         }
-        containers.forEach(service ->
-                servers.put(
-                        service.name,
-                        new Server(service.image.name(), service.environment(), service.ports)));
+        containers.forEach(service -> servers.put(service.name, Server.of(service)));
         for (ServiceDescription service : services) {
             if (!service.name().isEmpty() && service.launch() instanceof LaunchTemplate launch) {
                 Map<String, String> environment = new TreeMap<>();

@@ -64,7 +64,16 @@ final class ComposeDraft {
                 yaml(name.isEmpty() ? "application" : name),
                 yaml(relative),
                 target(),
+                serial(),
                 candidates.getLast().service().name);
+    }
+
+    private String serial() {
+        return ComposedServices.databaseOf(file)
+                .map(service ->
+                        "database: {service: %s}\nserial: {rows: true}    # it sees the rows that change, and what operations with  at: end  return"
+                                .formatted(yaml(service)))
+                .orElse("serial: true    # it sees what operations with  at: end  return");
     }
 
     /// The last lines of `compose`, and the key after it. `to` can name only one service.

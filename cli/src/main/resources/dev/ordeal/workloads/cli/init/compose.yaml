@@ -18,8 +18,8 @@ operations:
   # orders: {http: "GET /products/{key}/orders", at: end}
 
 # ordeal explore compares overlapping and interrupted requests with the same requests one after the other.
-# It sees what the operations with  at: end  return. See docs/reference/serial.md.
-serial: true
+# See docs/reference/serial.md.
+%s
 
 # Ordeal also checks that no service crashes, and that requests work again after the faults.
 # Add your own rules in YAML (see docs/reference/checks-without-code.md), or as a program:

@@ -17,6 +17,7 @@ import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class InitCommandTest {
@@ -114,6 +115,34 @@ services:
         // A certificate of today is valid on that date, also if this test runs across midnight.
         assertThat(RunPreferences.of(system).date().orElseThrow())
                 .isBetween(today.plusDays(1), today.plusDays(2));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {image: "postgres:16", environment: {POSTGRES_PASSWORD: x}}         | true
+                    {image: mariadb, environment: {MARIADB_DATABASE: shop}}              | true
+                    {image: mariadb, environment: {MARIADB_ROOT_PASSWORD: x}}            | false
+                    {image: postgres, environment: {POSTGRES_PASSWORD_FILE: /run/pw}}    | false
+                    {image: prometheuscommunity/postgres-exporter}                       | false
+                    """)
+    void comparesRowsIfItCanLogInToADatabase(String store, boolean hasRows) throws IOException {
+        Path compose =
+                Files.writeString(
+                        folder.resolve("compose.yml"),
+                        "services: {api: {image: app, ports: [80], environment: {POSTGRES_HOST: store}}, store: %s}"
+                                .formatted(store));
+
+        assertThat(init("--from", compose.toString(), folder.toString())).isZero();
+
+        assertThat(Files.readString(folder.resolve("ordeal.yaml")))
+                .contains(
+                        hasRows
+                                ? "\ndatabase: {service: store}\nserial: {rows: true}"
+                                : "\nserial: true");
+        assertThat(Systems.named(folder.resolve("ordeal.yaml").toString())).isPresent();
     }
 
     @Test
