@@ -184,6 +184,16 @@ final class ScriptClients {
         return new Value.Plain(repeats ? "${n}" + uuid.substring(6) : uuid, true);
     }
 
+    /// Splits a drawn id or text at the number of its serial key, which makes it fresh.
+    private List<String> aroundNumber(String text) {
+        return fresh.keySet().stream()
+                .map(String::valueOf)
+                .filter(SerialKeys::isKey)
+                .findFirst()
+                .map(key -> List.of(text.split(SerialKeys.firstKey(key).substring(1), -1)))
+                .orElse(List.of(text));
+    }
+
     private Value value(String name, @Nullable Object drawn) {
         if (repeats && name.equals("value") && drawn instanceof String) {
             fresh.putIfAbsent(
@@ -196,10 +206,15 @@ final class ScriptClients {
         }
         String json = Secrets.KNOWN.maskedJson(StoredJson.JSON.valueToTree(drawn).toString());
         if (json.matches("\"[\\w.-]+\"|-?[\\d.]+|true|false")) {
-            return new Value.Plain(json.replace("\"", ""), drawn instanceof String);
+            return new Value.Plain(
+                    String.join("${n}", aroundNumber(json.replace("\"", ""))),
+                    drawn instanceof String);
         }
+        List<String> parts = aroundNumber(json);
+        Word word = new Word().text(parts.getFirst());
+        parts.stream().skip(1).forEach(part -> word.expansion("${n}").text(part));
         String file = commands.newFile(name);
-        commands.lines.add("printf %s " + Word.of(json) + " > " + file);
+        commands.lines.add("printf %s " + word + " > " + file);
         return new Value.Stored(file);
     }
 }
