@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Searches a forum on PostgreSQL that has no read. It has a log, a table that grows by itself, and a large one that nobody touches.
 final class RowsIT {
     private static final String EXPLORE =
-            "explore operations --system DIR/ordeal.yaml --results DIR/results --seed 1 --faults hold --tries 2 --keep-going";
+            "explore operations --system DIR/ordeal.yaml --results DIR/results --seed 1 --faults hold --tries 4 --keep-going";
 
     @TempDir private Path directory;
 
