@@ -45,7 +45,9 @@ final class ReleasedSerialFindingIT {
                 .contains("VIOLATED: still there")
                 .endsWith("exit code 1");
 
-        Files.createFile(project().resolve("fixed"));
+        Path program = project().resolve("likes.py");
+        Files.writeString(
+                program, Files.readString(program).replace("os.path.exists(\"fixed\")", "True"));
         assertThat(ordeal("retest like.json --tries 4"))
                 .contains("not found again")
                 .endsWith("exit code 0");
