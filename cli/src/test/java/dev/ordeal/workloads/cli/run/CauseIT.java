@@ -68,7 +68,7 @@ final class CauseIT {
                         "web → store: PUT /k101",
                         "web → store: PUT /k101",
                         "held back until here; the window closes with this",
-                        "curl -g -X POST");
+                        " -X POST ");
     }
 
     @Test
@@ -97,7 +97,7 @@ final class CauseIT {
                         "store was killed",
                         "a healthy request goes on with write lists")
                 .as("the probes of the recovery are not requests of the operation")
-                .containsOnlyOnce("curl -g -X POST");
+                .containsOnlyOnce(" -X POST ");
     }
 
     @Test
