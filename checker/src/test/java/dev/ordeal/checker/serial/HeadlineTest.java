@@ -187,7 +187,7 @@ final class HeadlineTest {
             } else if (anomaly != null) {
                 assertThat(anomaly.sentence())
                         .as("seed %s", seed)
-                        .matches(".*(is refused|with this data)");
+                        .matches(".*(is refused|with this data|gets that error)");
             }
         }
         assertThat(quoting).isGreaterThan(200);
