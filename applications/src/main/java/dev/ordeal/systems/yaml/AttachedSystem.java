@@ -113,13 +113,16 @@ class AttachedSystem extends YamlSystem implements Attached, InContainers {
         return switch (ability) {
             case KILL -> lacking("kill", "start");
             case PAUSE -> lacking("pause", "resume");
-            case CUT ->
-                    lacking("cut", "open")
-                            .or(() ->
-                                    nodes.areContainers()
-                                            ? Optional.empty()
-                                            : lacking("probe", "probe"));
+            case CUT -> whyNoCut();
         };
+    }
+
+    /// The helpers of containers cut and probe their links, unless the description has commands for that.
+    private Optional<String> whyNoCut() {
+        if (nodes.areContainers()) {
+            return cutsLinksItself() ? lacking("cut", "open") : Optional.empty();
+        }
+        return lacking("cut", "open").or(() -> lacking("probe", "probe"));
     }
 
     @Override
