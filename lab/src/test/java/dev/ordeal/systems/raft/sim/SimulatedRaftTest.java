@@ -93,13 +93,15 @@ final class SimulatedRaftTest {
         assertThat(carried).extracting(Delivery::number).contains(1, 2, 3, 4);
     }
 
-    /// All but those that need messages with a size, connections, or syncs that fail.
+    /// All but those that need messages with a size, connections, syncs that fail, a wall clock, or real files.
     static List<Fault> faults() {
         return Faults.all().stream()
                 .filter(fault -> !fault.needs().contains(Control.THROTTLE))
                 .filter(fault -> !fault.needs().contains(Control.RESET))
                 .filter(fault -> !fault.needs().contains(Control.TCP))
                 .filter(fault -> !fault.needs().contains(Control.FAIL_SYNC))
+                .filter(fault -> !fault.needs().contains(Control.WALL_CLOCK))
+                .filter(fault -> !fault.needs().contains(Control.DAMAGE_FILES))
                 .toList();
     }
 
