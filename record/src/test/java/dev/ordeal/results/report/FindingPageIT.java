@@ -83,7 +83,8 @@ final class FindingPageIT {
                 .containsExactly(
                         "the window opens after this",
                         "held back until here; the window closes with this");
-        assertThat(tab.texts(".requests .lane1.marked .response")).containsExactly("⇒ INSERT 1");
+        assertThat(tab.texts(".requests .lane1.marked .response"))
+                .containsExactly("⇒ max=2", "⇒ INSERT 1");
         assertThat(tab.texts("img")).isEmpty();
         if (width > 1000) {
             assertThat(
