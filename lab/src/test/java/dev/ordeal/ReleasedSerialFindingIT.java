@@ -46,8 +46,16 @@ final class ReleasedSerialFindingIT {
                 .endsWith("exit code 1");
 
         Path program = project().resolve("likes.py");
+        String withOneCall = Files.readString(program).replace("os.path.exists(\"fixed\")", "True");
+        Files.writeString(program, withOneCall);
+        assertThat(ordeal("retest like.json --tries 4"))
+                .contains("UNDECIDED", "no call at which to disturb its pair")
+                .doesNotContain("time ran out");
+
         Files.writeString(
-                program, Files.readString(program).replace("os.path.exists(\"fixed\")", "True"));
+                program,
+                withOneCall.replace(
+                        "call(f\"POST", "call(f\"GET /counters/{words[1]}\"); call(f\"POST"));
         assertThat(ordeal("retest like.json --tries 4"))
                 .contains("not found again")
                 .endsWith("exit code 0");

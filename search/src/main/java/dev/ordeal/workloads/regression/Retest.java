@@ -147,6 +147,9 @@ public final class Retest {
                                             : tryPlan(each, executor),
                             listener);
         }
+        if (plans.isFinite() && tally.tries() >= plans.size()) {
+            tally.noteAllPlansTried();
+        }
         Tried other = firstOther.get();
         if (other != null && !tally.isStillThere()) {
             BugId bug =

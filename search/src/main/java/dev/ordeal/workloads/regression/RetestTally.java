@@ -35,6 +35,7 @@ final class RetestTally {
     private int tested;
 
     private int failuresInARow;
+    private boolean hasTriedAllPlans;
     private String whyNotValid = "";
     private @Nullable String doubt;
     private @Nullable Confirmed expected;
@@ -88,6 +89,10 @@ final class RetestTally {
         }
     }
 
+    void noteAllPlansTried() {
+        hasTriedAllPlans = true;
+    }
+
     int tries() {
         return tries;
     }
@@ -127,8 +132,12 @@ final class RetestTally {
             case BROKEN, DOUBT -> undecided(doubt().orElseThrow());
             case TOO_FEW_TRIES ->
                     undecided(
-                            "time ran out after %s, but a verdict needs %s: give it a longer budget"
-                                    .formatted(triesInWords(), needed.minTries()));
+                            hasTriedAllPlans
+                                    ? extent.shortfall()
+                                            .orElse(
+                                                    "today's program offers no variant of the plan to try")
+                                    : "time ran out after %s, but a verdict needs %s: give it a longer budget"
+                                            .formatted(triesInWords(), needed.minTries()));
             case TOO_FEW_DECIDED ->
                     undecided(
                             "only %s of %s tested %s, but a verdict needs %s: %s"

@@ -18,6 +18,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// The retest of a finding of the serial check: its plan, and then its pair at each call of today's program.
 final class SerialTries implements RetestPlans {
+    private static final String NO_CALL =
+            "the replay showed no call at which to disturb its pair. A single HTTP call to another service is taken for that of a proxy";
+
     private final List<Scenario> plans = new CopyOnWriteArrayList<>();
     private final Exposure exposure;
     private int learned;
@@ -44,7 +47,8 @@ final class SerialTries implements RetestPlans {
     @Override
     public void learn(Try run) {
         if (learned++ == 0) {
-            SerialVariants.of(run.plan(), run.outcome()).ifPresent(plans::add);
+            SerialVariants.of(run.plan(), run.outcome())
+                    .ifPresentOrElse(plans::add, () -> shortfall = Optional.of(NO_CALL));
         }
         couldNotFail = couldNotFail.or(() -> whyItCouldNotFail(run));
         run.outcome().judgement().findings().stream()
