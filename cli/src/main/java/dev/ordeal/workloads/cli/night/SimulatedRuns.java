@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.cli.night;
 
 import dev.ordeal.checker.FaultCounts;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.workloads.execute.Outcome;
@@ -97,11 +98,10 @@ record SimulatedRuns(Violations violations, NightTriage triage) {
                     outcome.judgement(),
                     null,
                     command(turn.campaign(), done.plan().spec()));
-        } else if (done.result() == ExitCode.UNDECIDED) {
+        } else if (outcome.verdict() instanceof Verdict.Undecided undecided) {
             turn.tested()
                     .addUndecided(
-                            outcome.verdict().sentence(),
-                            command(turn.campaign(), done.plan().spec()));
+                            undecided.sentence(), command(turn.campaign(), done.plan().spec()));
         }
         turn.finishRun();
     }
