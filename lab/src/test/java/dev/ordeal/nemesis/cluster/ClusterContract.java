@@ -80,6 +80,9 @@ public abstract class ClusterContract extends NodeLifeContract {
     private static final long SECOND = 1_000_000_000;
     private static final long CLOCK_LATENESS = SECOND / 10;
 
+    /// A node reads its two clocks one after the other, so their difference is never exact.
+    private static final long READING_ERROR = SECOND / 200;
+
     /// The time for probing six links one after the other, each for 300 ms.
     private static final Duration ONE_BY_ONE = Duration.ofMillis(1_800);
 
@@ -486,8 +489,8 @@ public abstract class ClusterContract extends NodeLifeContract {
                                     .toList();
                     long gained = now.wallGainedNanos(before);
                     return asked - struck > SECOND
-                            && gained >= bounds.getFirst()
-                            && gained <= bounds.getLast();
+                            && gained >= bounds.getFirst() - READING_ERROR
+                            && gained <= bounds.getLast() + READING_ERROR;
                 });
         awaitLeader(Set.of());
         heal(injection);
