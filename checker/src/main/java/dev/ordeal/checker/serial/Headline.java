@@ -121,11 +121,9 @@ record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells ce
             return first.actor().name() + " " + ended(first);
         }
         if (pair.isRetry()) {
-            return first.isDone() && second.isDone()
-                    ? "both attempts succeeded"
-                    : "the retry " + ended(second);
+            return areBothDone(episode) ? "both attempts succeeded" : "the retry " + ended(second);
         }
-        if (first.isDone() && second.isDone()) {
+        if (areBothDone(episode)) {
             return pair.variant() == Variant.IDENTICAL
                     ? "the same request was sent twice, both succeeded"
                     : "both requests succeeded";
