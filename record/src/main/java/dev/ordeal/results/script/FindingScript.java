@@ -194,7 +194,7 @@ public final class FindingScript {
 
     private void add(Operation operation, String response) {
         int step = SerialCheck.stepOf(operation.argument());
-        commands.comment(operation.f() + (step == 0 ? "" : "#" + step));
+        commands.comment(SerialCheck.requestName(operation.f(), step));
         clients.send(operation, response);
     }
 
