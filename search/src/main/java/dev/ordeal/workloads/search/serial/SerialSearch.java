@@ -174,11 +174,11 @@ public final class SerialSearch {
     /// Those of the first kind that fit into a try. Neighbours of one pairing and rank stay together, since they share their references.
     private List<Interference> firstBatch(List<ListedExperiment> queue) {
         Kind kind = queue.getFirst().kind();
+        List<?> sort = sortOfTry(named(queue.getFirst().id()));
         Map<List<?>, List<Interference>> groups =
                 queue.stream()
                         .map(experiment -> named(experiment.id()))
-                        .filter(one ->
-                                sortOfTry(one).equals(sortOfTry(named(queue.getFirst().id()))))
+                        .filter(one -> sortOfTry(one).equals(sort))
                         .limit(EPISODES_PER_TRY)
                         .collect(
                                 Collectors.groupingBy(
