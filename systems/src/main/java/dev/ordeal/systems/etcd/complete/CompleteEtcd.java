@@ -163,12 +163,12 @@ public final class CompleteEtcd extends Etcd
                 status.path("raftAppliedIndex").asLong());
     }
 
-    /// Contains this machine's etcd, so that the image can be built without a package server.
     @Override
     public List<String> dataFiles(NodeId node) {
         return List.of("member/wal/*.wal", "member/snap/*");
     }
 
+    /// Contains this machine's etcd, so that the image can be built without a package server.
     @Override
     public Path imageFolder() {
         try {
