@@ -18,8 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// The retest of a finding of the serial check: its plan, and then its pair at each call of today's program.
 final class SerialTries implements RetestPlans {
-    private static final String NO_CALL =
-            "the replay showed no call at which to disturb its pair. A single HTTP call to another service is taken for that of a proxy";
+    private static final String NO_CALL = "the replay showed no call at which to disturb its pair";
 
     private final List<Scenario> plans = new CopyOnWriteArrayList<>();
     private final Exposure exposure;

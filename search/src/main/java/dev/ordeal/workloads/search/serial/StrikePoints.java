@@ -208,7 +208,29 @@ public record StrikePoints(
                         && !laterCallers.contains(first.service())
                         && (first.isHttpCall()
                                 || (!first.isDecodedCall() && laterCallers.contains(first.peer())));
-        return forwards ? trace.keeping(step -> !step.equals(first)) : trace;
+        return forwards && !isOwnWork(first, trace)
+                ? trace.keeping(step -> !step.equals(first))
+                : trace;
+    }
+
+    /// Whether a call is all that a request does, and is another request than the client's. A proxy may add or remove a prefix of the path.
+    private static boolean isOwnWork(Step call, RequestTrace trace) {
+        List<String> answered =
+                trace.steps().stream()
+                        .filter(step -> step.kind() == Step.Kind.ANSWER)
+                        .map(step -> step.source().decoded())
+                        .filter(name -> name.contains(" /"))
+                        .toList();
+        return trace.steps().stream().filter(step -> step.isCall() || step.isOfDisk()).count() == 1
+                && !answered.isEmpty()
+                && answered.stream()
+                        .noneMatch(name ->
+                                name.endsWith(pathOf(call.event()))
+                                        || call.event().endsWith(pathOf(name)));
+    }
+
+    private static String pathOf(String httpEvent) {
+        return httpEvent.substring(httpEvent.indexOf('/'));
     }
 
     /// Each call that may write. Within a transaction, a write stands for those that follow it without a read in between.

@@ -87,4 +87,14 @@ final class StrikePointsTest {
         calls.http("proxy", "api", "POST /credits");
         assertThat(texts(points().crashes())).containsExactly("call POST /debits 1");
     }
+
+    @Test
+    void theOnlyCallOfARequestIsHeldUnlessItPassesTheRequestOn() {
+        calls.http("api", "db", "POST /increment").answer("api", "POST /posts/likes");
+        assertThat(texts(points().holds())).containsExactly("call POST /increment 1");
+
+        calls.events.clear();
+        calls.http("proxy", "api", "POST /posts/likes").answer("proxy", "POST /api/posts/likes");
+        assertThat(points().holds()).isEmpty();
+    }
 }

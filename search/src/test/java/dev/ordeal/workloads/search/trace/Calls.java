@@ -102,6 +102,22 @@ public final class Calls {
         return this;
     }
 
+    /// The response of a node to the client's HTTP request.
+    public Calls answer(String node, String request) {
+        events.add(
+                new Event(
+                        nextNanos(),
+                        node,
+                        "answer HTTP",
+                        "",
+                        "reply " + request,
+                        "",
+                        "",
+                        false,
+                        null));
+        return this;
+    }
+
     /// Disk calls and lines of the log.
     public Calls local(String node, String... kinds) {
         for (String kind : kinds) {
