@@ -179,10 +179,15 @@ public record SerialCheck(
         return Operation.OF_CHECK + OUTSIDE + "/" + route;
     }
 
-    /// For a request whose effect no read shows.
+    /// For a request whose effect no read shows. `without` would also leave out the other steps of a flow, so a step does not advise it.
     public static String whyUnseen(Request request) {
-        return "no read shows an effect of %s: add an operation with  at: end  that returns what it changes, or add  without: [%s]  under serial"
-                .formatted(request.name(), request.operation());
+        return "no read shows an effect of %s: add an operation with  at: end  that returns what it changes%s"
+                .formatted(
+                        request.name(),
+                        request.step() > 0
+                                ? ""
+                                : ", or add  without: [%s]  under serial"
+                                        .formatted(request.operation()));
     }
 
     /// How long the reads must still be wrong.
