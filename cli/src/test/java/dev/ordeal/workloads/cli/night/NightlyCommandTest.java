@@ -85,6 +85,13 @@ final class NightlyCommandTest {
     }
 
     @Test
+    void validSeedsThatTestLittleAreNotListedAsUndecided() throws IOException {
+        night("2026-03-01", ", rate: 1");
+
+        assertThat(out.toString()).contains("2 runs").doesNotContain("no verdict for");
+    }
+
+    @Test
     void theShardsOfANightHaveTheirOwnSeedsAndOneListOfViolations() throws IOException {
         Path suite =
                 Files.writeString(
