@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -86,6 +87,11 @@ class AttachedSystem extends YamlSystem implements Attached, InContainers {
     @Override
     public String container(NodeId node) throws IOException {
         return nodes.container(node);
+    }
+
+    @Override
+    public List<String> dataFiles(NodeId node) {
+        return nodes instanceof ComposedNodes project ? project.dataFiles(node) : List.of();
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.Optional;
 /// @param without the services to leave out
 /// @param share what the project may share with the user's machine when it runs on the engine
 /// @param writable by service, further directories on its disk in virtual time
+/// @param dataFiles by service, patterns for the files that may be damaged
 record ComposeSection(
         Section keys,
         List<Path> files,
@@ -23,7 +24,8 @@ record ComposeSection(
         List<Path> images,
         List<String> without,
         List<String> share,
-        Map<String, List<String>> writable) {
+        Map<String, List<String>> writable,
+        Map<String, List<String>> dataFiles) {
     static ComposeSection read(Section description, Path here) {
         Section compose = description.section("compose").orElseThrow();
         List<Path> files =
@@ -65,13 +67,7 @@ record ComposeSection(
                                 "compose.without leaves out %s, which clients call: remove it there"
                                         .formatted(name)));
         List<String> share = compose.optionalTexts("share").orElse(List.of());
-        Map<String, List<String>> writable =
-                compose.map(
-                        "writable",
-                        (map, service) ->
-                                map.isList(service)
-                                        ? map.texts(service)
-                                        : List.of(map.text(service)));
+        Map<String, List<String>> writable = compose.map("writable", ComposeSection::oneOrMore);
         writable.values().stream()
                 .flatMap(List::stream)
                 .filter(path -> !path.matches("/[^/.].*"))
@@ -81,7 +77,31 @@ record ComposeSection(
                                 "compose.writable must list absolute paths of directories below /, not \""
                                         + path
                                         + "\""));
+        Map<String, List<String>> dataFiles = dataFiles(compose);
         compose.nothingElse();
-        return new ComposeSection(compose, files, nodes, images, without, share, writable);
+        return new ComposeSection(
+                compose, files, nodes, images, without, share, writable, dataFiles);
+    }
+
+    private static Map<String, List<String>> dataFiles(Section compose) {
+        Map<String, List<String>> patterns = compose.map("data_files", ComposeSection::oneOrMore);
+        patterns.values().stream()
+                .flatMap(List::stream)
+                .filter(pattern ->
+                        !pattern.matches("/[\\w.-]+/.+") || !ServiceReader.isGlob(pattern))
+                .forEach(pattern ->
+                        compose.problem(
+                                "data_files",
+                                "compose.data_files: \"%s\" must be an absolute pattern within a directory of the container, such as /data/wal/*.log"
+                                        .formatted(pattern)));
+        return patterns;
+    }
+
+    private static List<String> oneOrMore(Section map, String key) {
+        return map.isList(key) ? map.texts(key) : List.of(map.text(key));
+    }
+
+    List<String> dataFilesOf(String service) {
+        return dataFiles.getOrDefault(service, List.of());
     }
 }

@@ -128,6 +128,10 @@ final class ComposedNodes extends ForeignNodes {
         return services.get(Integer.parseInt(node.name().substring(1)) - 1);
     }
 
+    List<String> dataFiles(NodeId node) {
+        return section.dataFilesOf(service(node));
+    }
+
     /// The container stays the same when it is killed and started again.
     @Override
     String container(NodeId node) throws IOException {

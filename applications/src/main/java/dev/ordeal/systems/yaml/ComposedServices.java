@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /// The services of a compose file, as virtual time runs them from their images.
 public final class ComposedServices {
-    private final ComposeSection section;
+    final ComposeSection section;
     final ComposeFile file;
     private final Map<ComposeService, ServiceImage> images = new LinkedHashMap<>();
 
@@ -105,6 +105,9 @@ public final class ComposedServices {
         section.writable().keySet().stream()
                 .filter(name -> !file.mentions(name))
                 .forEach(name -> keys.problem("writable", missing.formatted("writable", name)));
+        section.dataFiles().keySet().stream()
+                .filter(name -> !file.mentions(name))
+                .forEach(name -> keys.problem("data_files", missing.formatted("data_files", name)));
         section.images().stream()
                 .filter(tar -> !Files.isRegularFile(tar))
                 .forEach(tar ->

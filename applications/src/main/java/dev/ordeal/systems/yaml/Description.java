@@ -229,7 +229,10 @@ final class Description {
                                                         here,
                                                         ports)));
         if (foreign.isPresent()) {
-            Stream.of("start", "environment", "files", "data_files", "links", "nodes")
+            all.refuse(
+                    "data_files",
+                    "data_files cannot be combined with attach or compose: a compose project lists them by service, under compose.data_files");
+            Stream.of("start", "environment", "files", "links", "nodes")
                     .forEach(key ->
                             all.refuse(
                                     key,

@@ -67,6 +67,11 @@ class ImageSystem extends YamlSystem implements FromImages {
     }
 
     @Override
+    public List<String> dataFiles(NodeId node) {
+        return composed.section.dataFilesOf(serviceOf(node).name);
+    }
+
+    @Override
     public EntryPoint entryPoint(NodeId machine) {
         return composed.image(composed.file.serviceOn(machine)).entryPoint();
     }

@@ -95,7 +95,7 @@ final class ServiceReader {
     private List<String> dataFiles() {
         List<String> patterns = service.optionalTexts("data_files").orElse(List.of());
         for (String pattern : patterns) {
-            if (!isRelativeGlob(pattern)) {
+            if (!isGlob(pattern) || pattern.matches("(/|\\.\\.?/|\\{data}|\\{folder}).*")) {
                 service.problem(
                         "data_files",
                         "data_files: \"%s\" must be a path or a pattern relative to {data}, such as wal/*.log"
@@ -105,10 +105,10 @@ final class ServiceReader {
         return patterns;
     }
 
-    private static boolean isRelativeGlob(String pattern) {
+    static boolean isGlob(String pattern) {
         try {
             var unused = FileSystems.getDefault().getPathMatcher("glob:" + pattern);
-            return !pattern.matches("(/|\\.\\.?/|\\{data}|\\{folder}).*");
+            return true;
         } catch (PatternSyntaxException e) {
             return false;
         }

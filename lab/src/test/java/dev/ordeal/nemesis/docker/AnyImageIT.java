@@ -142,8 +142,7 @@ final class AnyImageIT {
         }
     }
 
-    @Test
-    void aComposeProjectHasTheSameFaults() throws IOException {
+    private String composeProject() throws IOException {
         StringBuilder services = new StringBuilder("services:\n");
         for (NodeId node : NodeId.first(3)) {
             services.append(
@@ -151,19 +150,45 @@ final class AnyImageIT {
                       %1$s:
                         image: %2$s
                         user: "0"
-                        command: [/leases, -id=%1$s, "-listen=:8000", "-nodes=n1:8000,n2:8000,n3:8000", -data=/]
+                        command: [/leases, -id=%1$s, "-listen=:8000", "-nodes=n1:8000,n2:8000,n3:8000", -data=/data]
+                        volumes: [/data]
+                        restart: always
                         ports: ["127.0.0.1::8000"]
                     """
                             .formatted(node, IMAGE));
         }
         Files.writeString(directory.resolve("compose.yaml"), services);
-        String composed =
-                description().replaceAll("(?m)^(docker|start|data_files):.*\n", "")
-                        + "compose: {file: compose.yaml, nodes: [n1, n2, n3]}\n";
-        assertThat(run(composed, "--time 20s --faults partition,kill:one,network,clock"))
+        return description().replaceAll("(?m)^(docker|start|data_files):.*\n", "")
+                + """
+                compose:
+                  file: compose.yaml
+                  nodes: [n1, n2, n3]
+                  data_files: {n1: /data/chan*, n2: /data/chan*, n3: /data/chan*}
+                """;
+    }
+
+    @Test
+    void aComposeProjectHasTheSameFaults() throws IOException {
+        assertThat(run(composeProject(), "--time 20s --faults partition,kill:one,network,clock"))
                 .as(out.toString())
                 .isZero();
         assertEffective("partition", "kill", "network", "clock");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"attach", "virtual"})
+    void aFileInAVolumeOfAComposeProjectIsDamagedAndRestored(String cluster) throws IOException {
+        run(composeProject(), "--time 10s --faults file:flip --cluster " + cluster);
+
+        // The verdict depends on how long the engine keeps the only primary down.
+        assertThat(out.toString())
+                .containsPattern("valid +linearizable register")
+                .containsPattern("valid +nodes")
+                .containsPattern("valid +progress");
+        assertEffective("file");
+        assertThat(directory.resolve("results/latest/history.jsonl"))
+                .content()
+                .containsPattern("of /data/changes was flipped on n\\d, and it got the file back");
     }
 
     private static GenericContainer<?> follower() {

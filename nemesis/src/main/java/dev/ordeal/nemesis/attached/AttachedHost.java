@@ -11,13 +11,16 @@ import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.cluster.PublishedHost;
 import dev.ordeal.nemesis.docker.ContainerFaults;
+import dev.ordeal.nemesis.docker.ContainerFiles;
 import dev.ordeal.nemesis.docker.InContainers;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.Attached.Ability;
+import dev.ordeal.nemesis.system.DataFiles;
 import dev.ordeal.nemesis.system.WallClocks;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +28,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -115,12 +120,22 @@ final class AttachedHost extends PublishedHost<String> {
         started.put(node, system.startedAt(node));
     }
 
-    /// A container loses its helper when it ends.
+    /// A container loses its helper when it ends. One that exits right after its start has neither addresses nor a helper, and is left to
+    /// the watch, like any other node that ends.
     private void noteStart(NodeId node) {
-        locate(node);
-        if (containers != null) {
-            String container = ask(() -> ((InContainers) system).container(node));
-            containers.started(node, container, address -> true);
+        var unused = life(node);
+        String startedAt = system.startedAt(node);
+        try {
+            locate(node);
+            if (containers != null) {
+                String container = ask(() -> ((InContainers) system).container(node));
+                containers.started(node, container, address -> true);
+            }
+        } catch (ClusterException e) {
+            if (life(node) != Life.DEAD && startedAt.equals(system.startedAt(node))) {
+                throw e;
+            }
+            started.put(node, startedAt);
         }
     }
 
@@ -206,9 +221,47 @@ final class AttachedHost extends PublishedHost<String> {
         act(() -> system.resume(node), node);
     }
 
+    private ContainerFiles filesOf(NodeId node, String directory) throws IOException {
+        InContainers own = (InContainers) system;
+        return new ContainerFiles(own.engine().orElseThrow(), own.container(node), directory);
+    }
+
+    /// Only the directories of its patterns are copied out of the container.
+    @Override
+    public SortedMap<String, Long> dataFiles(NodeId node) throws IOException {
+        SortedMap<String, Long> lengths = new TreeMap<>();
+        for (String directory :
+                DataFiles.of(spec.system(), node).stream()
+                        .map(pattern -> directoryOf(pattern.replaceFirst("[*?\\[{].*", "")))
+                        .distinct()
+                        .toList()) {
+            try {
+                filesOf(node, directory)
+                        .lengths()
+                        .forEach((file, bytes) -> lengths.put(directory + "/" + file, bytes));
+            } catch (NoSuchFileException e) {
+                // The node has not written there yet.
+            }
+        }
+        return lengths;
+    }
+
+    private static String directoryOf(String file) {
+        return file.substring(0, file.lastIndexOf('/'));
+    }
+
+    private static String nameOf(String file) {
+        return file.substring(file.lastIndexOf('/') + 1);
+    }
+
+    @Override
+    public byte[] read(NodeId node, String file) throws IOException {
+        return filesOf(node, directoryOf(file)).read(nameOf(file));
+    }
+
     @Override
     public void overwrite(NodeId node, String file, byte[] bytes) {
-        throw new IllegalStateException("the files of attached nodes are not known");
+        act(() -> filesOf(node, directoryOf(file)).write(nameOf(file), bytes));
     }
 
     @Override

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.FileDamage;
 import dev.ordeal.nemesis.system.DataFiles;
+import dev.ordeal.nemesis.system.Services;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
@@ -65,11 +66,11 @@ final class DamagedFiles {
         return unproven.contains(node);
     }
 
-    /// Damages a file of a dead node, unless more than a minority of its service would be at risk. Returns whether it did.
+    /// Damages a file of a dead node, unless more than a minority of its replicas would be at risk. Returns whether it did.
     ///
     /// @param alsoAtRisk because of other faults
     boolean damage(FileDamage.Kind kind, NodeId node, Set<NodeId> alsoAtRisk) {
-        List<NodeId> replicas = spec.services().of(node).nodes();
+        List<NodeId> replicas = replicasOf(node);
         List<NodeId> others =
                 replicas.stream()
                         .filter(other -> !other.equals(node))
@@ -79,7 +80,7 @@ final class DamagedFiles {
             String names = others.stream().map(NodeId::name).collect(joining(", "));
             spare(
                     node,
-                    "only a minority of its service may be damaged"
+                    "only a minority of its replicas may be damaged"
                             + (others.isEmpty() ? "" : ", and that is " + names));
             return false;
         }
@@ -102,6 +103,20 @@ final class DamagedFiles {
         } catch (IOException e) {
             throw new ClusterException("the data of " + node + " cannot be read: " + e, e);
         }
+    }
+
+    /// The nodes of its service. A compose file usually has a service for each replica, and these then name the same files.
+    private List<NodeId> replicasOf(NodeId node) {
+        Services services = spec.services();
+        List<NodeId> ofService = services.of(node).nodes();
+        List<String> patterns = DataFiles.of(spec.system(), node);
+        return ofService.size() > 1
+                ? ofService
+                : services.nodes().stream()
+                        .filter(other ->
+                                services.of(other).nodes().size() == 1
+                                        && DataFiles.of(spec.system(), other).equals(patterns))
+                        .toList();
     }
 
     /// Notes why a strike leaves a node's files alone.

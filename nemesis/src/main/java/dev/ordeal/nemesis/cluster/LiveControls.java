@@ -74,16 +74,20 @@ record LiveControls(TestedSystem system, NodeHost host) {
     }
 
     private Optional<String> whyNoDataFiles() {
-        if (system instanceof Attached || system instanceof FromImages) {
+        if (system instanceof Attached attached && !attached.removesItsNodes()) {
             return Optional.of(
-                    "Ordeal damages only the files of nodes that it starts in a directory of its own, and not those of attached nodes or of a compose project");
+                    "Ordeal damages only the files of nodes that it starts itself, and not those of attached nodes");
         }
-        return system.services(system.usualNodes()).nodes().stream()
-                        .allMatch(node -> DataFiles.of(system, node).isEmpty())
-                ? Optional.of(
-                        system.name()
-                                + " names no files that may be damaged: list them under data_files in ordeal.yaml, or implement DataFiles in its adapter")
-                : Optional.empty();
+        boolean namesFiles =
+                system.services(system.usualNodes()).nodes().stream()
+                        .anyMatch(node -> !DataFiles.of(system, node).isEmpty());
+        String remedy =
+                system instanceof Attached || system instanceof FromImages
+                        ? "list them under compose.data_files in ordeal.yaml"
+                        : "list them under data_files in ordeal.yaml, or implement DataFiles in its adapter";
+        return namesFiles
+                ? Optional.empty()
+                : Optional.of(system.name() + " names no files that may be damaged: " + remedy);
     }
 
     private Optional<String> lacking(Class<?> facet, String what) {

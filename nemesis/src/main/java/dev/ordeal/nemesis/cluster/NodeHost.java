@@ -50,7 +50,8 @@ public interface NodeHost extends Shells, AutoCloseable {
 
     void resume(NodeId node);
 
-    /// The lengths of the regular files in the data directory of a dead node, by their relative paths.
+    /// The lengths of the regular files in the data directory of a dead node, by the paths that its
+    /// [patterns][dev.ordeal.nemesis.system.DataFiles] are matched with.
     SortedMap<String, Long> dataFiles(NodeId node) throws IOException;
 
     /// The content of one of these files.

@@ -145,12 +145,17 @@ public abstract class PublishedHost<T> implements NodeHost {
 
     @Override
     public byte[] read(NodeId node, String file) throws IOException {
-        return Files.readAllBytes(directory(node).resolve("data").resolve(file));
+        return Files.readAllBytes(dataFile(node, file));
+    }
+
+    /// Where this machine has one of the [#dataFiles].
+    protected Path dataFile(NodeId node, String file) {
+        return directory(node).resolve("data").resolve(file);
     }
 
     @Override
     public void overwrite(NodeId node, String file, byte[] bytes) {
-        Path changed = directory(node).resolve("data").resolve(file);
+        Path changed = dataFile(node, file);
         ClusterException.attempt("change " + changed, () -> Files.write(changed, bytes));
     }
 

@@ -4,7 +4,9 @@ import dev.ordeal.nemesis.cluster.Command;
 import dev.ordeal.nemesis.helper.HelperProcess;
 import dev.ordeal.nemesis.helper.HelperProgram;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,5 +73,44 @@ final class CommandEngine implements ContainerEngine {
         container.labels().forEach((key, value) -> command.add("--label=" + key + "=" + value));
         command.addAll(List.of(container.image(), HelperProgram.IN_CONTAINER, container.mode()));
         return HelperProcess.start(command);
+    }
+
+    /// The archive goes through a file, since the output of a command is read as text.
+    @Override
+    public InputStream copyFrom(String container, String path) throws IOException {
+        Path archive = Files.createTempFile("ordeal-copy", ".tar");
+        try {
+            Command copy = withFile("docker cp \"$1\" - > \"$2\"", container + ":" + path, archive);
+            if (!copy.succeeded()) {
+                throw copy.said()
+                                .matches("(?s).*(Could not find the file|No such container:path).*")
+                        ? new NoSuchFileException(path)
+                        : new IOException("docker cp failed: " + copy.said());
+            }
+            return Files.newInputStream(archive);
+        } finally {
+            Files.delete(archive);
+        }
+    }
+
+    @Override
+    public void copyTo(String container, String directory, byte[] archive) throws IOException {
+        Path file = Files.write(Files.createTempFile("ordeal-copy", ".tar"), archive);
+        try {
+            Command copy =
+                    withFile("docker cp - \"$1\" < \"$2\"", container + ":" + directory, file);
+            if (!copy.succeeded()) {
+                throw new IOException("docker cp failed: " + copy.said());
+            }
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    private static Command withFile(String script, String place, Path file) throws IOException {
+        return Command.run(
+                new ProcessBuilder(
+                        Command.detached(
+                                List.of("/bin/sh", "-c", script, "sh", place, file.toString()))));
     }
 }

@@ -4,11 +4,12 @@ import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.nemesis.helper.HelperProcess;
 import dev.ordeal.nemesis.helper.HelperProgram;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// What [ContainerFaults] needs from a Docker engine. It is reached in the same way as the nodes' containers are.
+/// What [ContainerFaults] and [ContainerFiles] need from a Docker engine. It is reached in the same way as the nodes' containers are.
 public interface ContainerEngine {
     /// Uses the command `docker`, with the user's context and credentials.
     static ContainerEngine ofCommand() {
@@ -48,4 +49,12 @@ public interface ContainerEngine {
     Inspection inspect(String container) throws IOException;
 
     HelperProcess run(HelperContainer container) throws IOException;
+
+    /// A tar archive of a file or a directory. The container need not run.
+    ///
+    /// @throws java.nio.file.NoSuchFileException if it has none at this path
+    InputStream copyFrom(String container, String path) throws IOException;
+
+    /// Unpacks a tar archive in a directory of the container, with the owners that the archive names.
+    void copyTo(String container, String directory, byte[] archive) throws IOException;
 }

@@ -1,9 +1,5 @@
 package dev.ordeal.nemesis.docker;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.NotFoundException;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -14,20 +10,13 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /// The files below a directory of a container, which need not run. They go through the engine, because another user may own them.
-record ContainerFiles(DockerClient docker, String container, String directory) {
+public record ContainerFiles(ContainerEngine engine, String container, String directory) {
     private TarArchiveInputStream open(String path) throws IOException {
-        try {
-            return new TarArchiveInputStream(
-                    docker.copyArchiveFromContainerCmd(container, directory + "/" + path).exec());
-        } catch (NotFoundException e) {
-            throw new NoSuchFileException(directory + "/" + path);
-        } catch (DockerException e) {
-            throw new IOException(DockerHost.oneLine(e), e);
-        }
+        return new TarArchiveInputStream(engine.copyFrom(container, directory + "/" + path));
     }
 
     /// The lengths of all regular files, by their relative paths.
-    SortedMap<String, Long> lengths() throws IOException {
+    public SortedMap<String, Long> lengths() throws IOException {
         SortedMap<String, Long> lengths = new TreeMap<>();
         try (TarArchiveInputStream tar = open(".")) {
             for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
@@ -39,7 +28,7 @@ record ContainerFiles(DockerClient docker, String container, String directory) {
         return lengths;
     }
 
-    byte[] read(String file) throws IOException {
+    public byte[] read(String file) throws IOException {
         try (TarArchiveInputStream tar = open(file)) {
             var unused = tar.getNextEntry();
             return tar.readAllBytes();
@@ -47,7 +36,7 @@ record ContainerFiles(DockerClient docker, String container, String directory) {
     }
 
     /// The file keeps its owner and mode. One that is missing gets those of the directory.
-    void write(String file, byte[] bytes) throws IOException {
+    public void write(String file, byte[] bytes) throws IOException {
         TarArchiveEntry model;
         try {
             model = header(file);
@@ -67,14 +56,7 @@ record ContainerFiles(DockerClient docker, String container, String directory) {
             tar.write(bytes);
             tar.closeArchiveEntry();
         }
-        try {
-            docker.copyArchiveToContainerCmd(container)
-                    .withTarInputStream(new ByteArrayInputStream(archive.toByteArray()))
-                    .withRemotePath(directory + "/.")
-                    .exec();
-        } catch (DockerException e) {
-            throw new IOException(DockerHost.oneLine(e), e);
-        }
+        engine.copyTo(container, directory + "/.", archive.toByteArray());
     }
 
     private TarArchiveEntry header(String path) throws IOException {

@@ -530,7 +530,10 @@ final class DockerHost extends PublishedHost<String> {
     }
 
     private ContainerFiles data(NodeId node) {
-        return new ContainerFiles(site().docker, started(node), INSIDE.resolve("data").toString());
+        return new ContainerFiles(
+                ContainerEngine.of(site().docker),
+                started(node),
+                INSIDE.resolve("data").toString());
     }
 
     @Override

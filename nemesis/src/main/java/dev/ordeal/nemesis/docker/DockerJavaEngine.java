@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.docker;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.Device;
@@ -11,6 +12,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
 import dev.ordeal.nemesis.helper.HelperProcess;
 import dev.ordeal.nemesis.helper.HelperProgram;
+import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -129,6 +132,29 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
                         LabelledResources.removeContainer(docker, id);
                     });
         });
+    }
+
+    @Override
+    public InputStream copyFrom(String container, String path) throws IOException {
+        try {
+            return docker.copyArchiveFromContainerCmd(container, path).exec();
+        } catch (NotFoundException e) {
+            throw new NoSuchFileException(path);
+        } catch (DockerException e) {
+            throw new IOException(DockerHost.oneLine(e), e);
+        }
+    }
+
+    @Override
+    public void copyTo(String container, String directory, byte[] archive) throws IOException {
+        try {
+            docker.copyArchiveToContainerCmd(container)
+                    .withTarInputStream(new ByteArrayInputStream(archive))
+                    .withRemotePath(directory)
+                    .exec();
+        } catch (DockerException e) {
+            throw new IOException(DockerHost.oneLine(e), e);
+        }
     }
 
     private String create(HelperContainer container) {

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -212,6 +213,26 @@ final class LinuxHost extends VirtualHost {
             throw new ClusterException(node + " cannot be started: " + e.getMessage(), e);
         }
         return started;
+    }
+
+    /// A container names the files of its volumes by its own paths.
+    @Override
+    public SortedMap<String, Long> dataFiles(NodeId node) throws IOException {
+        Volumes volumes = images.volumesOf(node.name());
+        if (volumes == null) {
+            return super.dataFiles(node);
+        }
+        SortedMap<String, Long> lengths = new TreeMap<>();
+        super.dataFiles(node)
+                .forEach((file, bytes) ->
+                        volumes.pathOfData(file).ifPresent(path -> lengths.put(path, bytes)));
+        return lengths;
+    }
+
+    @Override
+    protected Path dataFile(NodeId node, String file) {
+        Volumes volumes = images.volumesOf(node.name());
+        return volumes == null ? super.dataFile(node, file) : volumes.sourceOf(Path.of(file));
     }
 
     @Override

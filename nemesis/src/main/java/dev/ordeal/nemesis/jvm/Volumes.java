@@ -133,6 +133,13 @@ final class Volumes {
                 .map(mount -> Path.of(mount.target()).resolve(mount.source().relativize(file)));
     }
 
+    /// The same for a path relative to [#data].
+    Optional<String> pathOfData(String file) {
+        return Optional.ofNullable(data)
+                .flatMap(directory -> pathOf(directory.resolve(file)))
+                .map(Path::toString);
+    }
+
     /// The supervisor's path for one of the container, whose links are followed as in the container; empty if they lead in a circle.
     Optional<Path> resolve(String path) throws IOException {
         Deque<Path> names = new ArrayDeque<>();
@@ -155,7 +162,8 @@ final class Volumes {
         return Optional.of(sourceOf(resolved));
     }
 
-    private Path sourceOf(Path path) {
+    /// The same without following links.
+    Path sourceOf(Path path) {
         Mount innermost =
                 mounts.reversed().values().stream()
                         .filter(mount -> path.startsWith(mount.target()))
