@@ -539,6 +539,7 @@ final class DocumentsIT {
                                         "redis(\" --appendonly yes --appendfsync always\")")
                                 .replace("ask(replica, \"GET", "ask(primary, \"GET")
                                 .replace("\"partition,pause:one\"", "\"kill:all\""));
+        assertThat(events.failed().list()).isEmpty();
         events.assertStatistics(stats -> stats.succeeded(1).failed(0).aborted(0));
         assertThat(
                         folder.resolve(
