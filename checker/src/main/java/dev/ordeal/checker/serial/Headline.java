@@ -19,6 +19,13 @@ record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells ce
     /// @param fields those that differ, the most telling first
     Anomaly.Contradiction of(List<Field> fields) {
         List<Field> quoted = contradicting(fields);
+        if (quoted.isEmpty()
+                && pair.isRace()
+                && areBothDone(episode)
+                && areBothDone(serial.getFirst()) != areBothDone(serial.getLast())) {
+            // The data is that of the order in which a request is refused.
+            return against(areBothDone(serial.getFirst()) ? 0 : 1).of(fields);
+        }
         Optional<DamagedList> list = quoted.stream().findFirst().flatMap(this::listOf);
         List<String> happened = new ArrayList<>(List.of(outcome()));
         if (!pair.sequel().isEmpty()) {
@@ -62,9 +69,19 @@ record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells ce
                 false);
     }
 
+    private Headline against(int column) {
+        return new Headline(
+                pair,
+                episode,
+                List.of(serial.get(column)),
+                new Cells(
+                        List.of(cells.columns().get(column), cells.columns().getLast()),
+                        cells.key()));
+    }
+
     private String comparison() {
         if (pair.isRace()) {
-            return "One at a time";
+            return serial.size() > 1 ? "One at a time" : "If both succeed one at a time";
         }
         if (pair.purpose() == Purpose.REPEAT) {
             return "After one copy";

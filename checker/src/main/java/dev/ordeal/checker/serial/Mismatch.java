@@ -167,7 +167,8 @@ final class Mismatch {
         boolean isDuplicate =
                 field.aspect() == Aspect.LENGTH
                         ? serial.stream()
-                                .allMatch(other -> state.length(field) > other.length(field))
+                                .allMatch(other ->
+                                        state.length(field) > Math.max(1, other.length(field)))
                         : serial.stream()
                                 .allMatch(other ->
                                         state.repetitions(field) > other.repetitions(field));

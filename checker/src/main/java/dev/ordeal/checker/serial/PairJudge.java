@@ -292,7 +292,12 @@ final class PairJudge {
     }
 
     private void noteIfNewError(Sent sent) {
-        if (isNewAnswer(sent) && (sent.answer() == Answer.ERROR || sent.answer() == Answer.NONE)) {
+        // A request that changes something may be refused because of its rival, but a read has no
+        // such reason.
+        boolean isExpected =
+                sent.isDone()
+                        || (sent.answer() == Answer.REFUSED && !sent.actor().request().reads());
+        if (isNewAnswer(sent) && !isExpected) {
             notes.add(
                     "%s: %s got %s, which no serial order gives; the state is right"
                             .formatted(pair.name(), sent.actor().name(), sent.answerText()));

@@ -25,7 +25,7 @@ final class HeadlineTest {
     private static final List<String> SEQUENCES = List.of("", "a", "b", "ab", "ba", "aa");
     private static final Pattern SENTENCE =
             Pattern.compile(
-                    ".*?, and (item/.*)\\. (?:One at a time|Without the fault), .*?(?:it is|it has|they are) (.*)");
+                    ".*?, and (item/.*)\\. (?:One at a time|If both succeed one at a time|Without the fault), .*?(?:it is|it has|they are) (.*)");
 
     private final EpisodeLog log = new EpisodeLog();
 
@@ -148,6 +148,31 @@ final class HeadlineTest {
     }
 
     @Test
+    void dataThatOnlyARefusalExplainsIsComparedWithTheOrderInWhichBothSucceed() {
+        refusing = Set.of("ba");
+        Function<String, Object> serial =
+                sequence ->
+                        Map.of(
+                                "replies",
+                                sequence.startsWith("a") ? 1L : 0L,
+                                "archived",
+                                sequence.contains("b"));
+
+        assertThat(anomaly(serial, race("b", 200, serial.apply("b"))).orElseThrow().sentence())
+                .endsWith(
+                        "both requests succeeded, and item/replies is 0. If both succeed one at a time, it is 1");
+    }
+
+    @Test
+    void aSingleRowThatShouldBeGoneIsNoDuplicate() {
+        Function<String, Object> serial =
+                sequence -> Map.of("replies", sequence.equals("a") ? List.of("hello") : List.of());
+
+        assertThat(anomaly(serial, race("b", 200, serial.apply("a"))).orElseThrow().kind())
+                .isNotEqualTo(Anomaly.Kind.DUPLICATE);
+    }
+
+    @Test
     void whatHappenedDiffersFromEverySerialResultThatIsQuoted() {
         int quoting = 0;
         for (int seed = 0; seed < 400; seed++) {
@@ -179,7 +204,10 @@ final class HeadlineTest {
                 assertThat(parts.group(2).split(",? or ", -1))
                         .as("seed %s: %s", seed, anomaly.sentence())
                         .doesNotContain(happened);
-                for (int column : List.of(0, 1)) {
+                for (int column :
+                        anomaly.sentence().contains("If both")
+                                ? List.of(generated.refusing.contains("ab") ? 1 : 0)
+                                : List.of(0, 1)) {
                     assertThat(anomaly.rows())
                             .as("seed %s", seed)
                             .anyMatch(row -> !row.cells().get(column).equals(row.cells().get(2)));
