@@ -109,6 +109,24 @@ public record Strike(
         return new Strike(id, atNanos, nanos, fault, choice, course, moment, trigger, primary);
     }
 
+    @Internal
+    public Strike beginningAt(long nanos) {
+        return new Strike(
+                id, nanos, durationNanos, fault, choice, course, moment, trigger, primary);
+    }
+
+    @Internal
+    public Strike withFault(Fault other) {
+        return new Strike(
+                id, atNanos, durationNanos, other, choice, course, moment, trigger, primary);
+    }
+
+    @Internal
+    public Strike withChoice(long seed) {
+        return new Strike(
+                id, atNanos, durationNanos, fault, seed, course, moment, trigger, primary);
+    }
+
     /// Its course for the node that has reached its trigger: around that node, if the fault can be.
     public Optional<Course> aimedAt(NodeId reached, List<NodeId> nodes) {
         if (course != null) {

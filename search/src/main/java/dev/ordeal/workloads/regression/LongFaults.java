@@ -158,20 +158,16 @@ record LongFaults(List<Long> lengthsNanos, ProgramTimers.@Nullable Count unreach
         List<Strike> strikes =
                 plan.strikes().stream()
                         .map(strike ->
-                                new Strike(
-                                        strike.id(),
-                                        shifted.applyAsLong(strike.atNanos()),
-                                        strike.durationNanos()
-                                                + (strike.equals(chosen)
-                                                                || (strike.atNanos() <= cut
-                                                                        && cut < strike.endNanos())
-                                                        ? gap
-                                                        : 0),
-                                        strike.fault(),
-                                        strike.choice(),
-                                        strike.course(),
-                                        strike.moment(),
-                                        strike.trigger()))
+                                strike.beginningAt(shifted.applyAsLong(strike.atNanos()))
+                                        .lasting(
+                                                strike.durationNanos()
+                                                        + (strike.equals(chosen)
+                                                                        || (strike.atNanos() <= cut
+                                                                                && cut
+                                                                                        < strike
+                                                                                                .endNanos())
+                                                                ? gap
+                                                                : 0)))
                         .toList();
         Scenario longer =
                 plan.withStrikes(strikes)

@@ -59,16 +59,7 @@ final class TimeWarp {
 
     private Strike warped(Strike strike) {
         long start = warped(strike.atNanos());
-        return new Strike(
-                strike.id(),
-                start,
-                warped(strike.endNanos()) - start,
-                strike.fault(),
-                strike.choice(),
-                strike.course(),
-                strike.moment(),
-                strike.trigger(),
-                strike.primary());
+        return strike.beginningAt(start).lasting(warped(strike.endNanos()) - start);
     }
 
     private long warped(long nanos) {

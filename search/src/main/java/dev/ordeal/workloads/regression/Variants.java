@@ -180,16 +180,7 @@ final class Variants implements PlanSource {
                             trigger.inStart(),
                             trigger.inRelay());
         }
-        return new Strike(
-                strike.id(),
-                strike.atNanos(),
-                strike.durationNanos(),
-                strike.fault(),
-                rng.seed(),
-                null,
-                strike.moment(),
-                trigger,
-                strike.primary());
+        return strike.open().withChoice(rng.seed()).triggeredBy(trigger).at(strike.moment());
     }
 
     private Scenario jittered(Scenario variant, Rng rng) {
@@ -216,16 +207,8 @@ final class Variants implements PlanSource {
     static Episode stretched(Episode episode, Rng rng) {
         double factor = drawStretch(rng);
         return episode.changingStrike(strike ->
-                        new Strike(
-                                strike.id(),
-                                strike.atNanos(),
-                                (long) Math.ceil(factor * strike.durationNanos()),
-                                strike.fault(),
-                                rng.seed(),
-                                strike.course(),
-                                strike.moment(),
-                                strike.trigger(),
-                                strike.primary()))
+                        strike.lasting((long) Math.ceil(factor * strike.durationNanos()))
+                                .withChoice(rng.seed()))
                 .withDuring(
                         episode.during().stream()
                                 .map(request ->

@@ -91,19 +91,7 @@ final class Endings {
                                         it.operation(),
                                         it.retries()))
                         .toList();
-        List<Strike> strikes =
-                last.stream()
-                        .map(it ->
-                                new Strike(
-                                        it.id(),
-                                        it.atNanos() - cut,
-                                        it.durationNanos(),
-                                        it.fault(),
-                                        it.choice(),
-                                        it.course(),
-                                        it.moment(),
-                                        it.trigger()))
-                        .toList();
+        List<Strike> strikes = last.stream().map(it -> it.beginningAt(it.atNanos() - cut)).toList();
         return withRoundsFrom(cut, plan)
                 .withArrivals(arrivals)
                 .withStrikes(strikes)

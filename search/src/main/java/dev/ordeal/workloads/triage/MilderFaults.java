@@ -130,17 +130,7 @@ record MilderFaults(Scenario plan, List<Fault> tolerated) {
 
     /// With the same seed and trigger, the new fault chooses the same nodes.
     private Strike withFault(Strike strike, Fault fault, long durationNanos) {
-        Strike open =
-                new Strike(
-                        strike.id(),
-                        strike.atNanos(),
-                        durationNanos,
-                        fault,
-                        strike.choice(),
-                        null,
-                        strike.moment(),
-                        strike.trigger(),
-                        strike.primary());
+        Strike open = strike.open().withFault(fault).lasting(durationNanos);
         Course course = strike.course();
         return course == null
                 ? open

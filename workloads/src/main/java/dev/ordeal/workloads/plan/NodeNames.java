@@ -42,16 +42,7 @@ public final class NodeNames {
                                 names.getOrDefault(
                                         Service.nodeName(aimed.service()), aimed.service()))
                         : strike.fault();
-        return new Strike(
-                renamed.id(),
-                renamed.atNanos(),
-                renamed.durationNanos(),
-                fault,
-                renamed.choice(),
-                renamed.course(),
-                renamed.moment(),
-                renamed.trigger(),
-                renamed.primary());
+        return renamed.withFault(fault);
     }
 
     private static JsonNode renamed(JsonNode json, String field, Map<String, String> names) {

@@ -3,7 +3,6 @@ package dev.ordeal.workloads.search.serial;
 import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.checker.serial.SerialKeys;
-import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Episode.Disruption;
 import dev.ordeal.workloads.plan.Episode.Recovery;
@@ -295,16 +294,7 @@ final class SerialTry {
                                         interference.hit(),
                                         isArmedByTime(interference) ? 0 : gapNanos))
                         .withDisruption(interference.disruption())
-                        .changingStrike(strike ->
-                                new Strike(
-                                        strike.id(),
-                                        gapNanos,
-                                        strike.durationNanos(),
-                                        strike.fault(),
-                                        strike.choice(),
-                                        strike.course(),
-                                        null,
-                                        strike.trigger()));
+                        .changingStrike(strike -> strike.beginningAt(gapNanos));
         if (pairing.isRace()) {
             return begun.withDuring(List.of(delayed(episode, interference.other(), 0)));
         }
