@@ -70,7 +70,10 @@ record KeyHistory(
 
         String answerText() {
             if (status > 0) {
-                boolean hidesError = answer != Answer.DONE && operation.outcome() == Outcome.OK;
+                boolean hidesError =
+                        answer != Answer.DONE
+                                && (operation.outcome() == Outcome.OK
+                                        || (answer == Answer.ERROR && status < 300));
                 return "HTTP " + status + (hidesError ? " with an error" : "");
             }
             return switch (answer) {
