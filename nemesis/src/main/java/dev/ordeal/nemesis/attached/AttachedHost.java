@@ -201,10 +201,11 @@ final class AttachedHost extends PublishedHost<String> {
 
     @Override
     public void kill(NodeId node) {
-        if (life(node) == Life.DEAD) {
-            return; // It ended by itself, and a second end may be an error.
+        // A second end may be an error for the user's command, but it keeps an engine from
+        // restarting a container.
+        if (life(node) != Life.DEAD || system.removesItsNodes()) {
+            act(() -> system.kill(node), node);
         }
-        act(() -> system.kill(node), node);
     }
 
     /// The command of [Attached#stop] sends it.

@@ -62,7 +62,7 @@ final class NodeLives {
     /// The nodes that are in their grace period.
     private final Set<NodeId> stopping = ConcurrentHashMap.newKeySet();
 
-    /// The nodes with a damaged file that run, but do not serve.
+    /// The nodes with a damaged file that do not serve. They may run, also because their engine keeps restarting them.
     private final Set<NodeId> refusing = ConcurrentHashMap.newKeySet();
 
     private volatile boolean pausesStarts;
@@ -299,6 +299,9 @@ final class NodeLives {
                 throw new CancellationException("closed while " + node + " was starting");
             }
             if (isDead) {
+                if (damage.files.isUnproven(node)) {
+                    refusing.add(node);
+                }
                 noteEndWhileStarting(node);
                 return;
             }
