@@ -81,6 +81,7 @@ public record Anomaly(
     ///
     /// @param words for the sentence, after the name of the pair
     /// @param elements the objects of the list that is wrong, each as a JSON text
+    /// @param haveBothSucceeded whether both requests did, and the two serial orders of just these requests show what is wrong
     public record Contradiction(String words, List<String> elements, boolean haveBothSucceeded)
             implements Serializable {}
 
@@ -183,6 +184,21 @@ public record Anomaly(
 
     private static String inYaml(String path) {
         return path.matches("\\w[\\w/*.@~-]*") ? path : "'" + path.replace("'", "''") + "'";
+    }
+
+    Anomaly explainedBy(List<String> otherHeadings, Contradiction other) {
+        return new Anomaly(
+                pair,
+                variant,
+                field,
+                kind,
+                isConfirmed,
+                keys,
+                fault,
+                operations,
+                otherHeadings,
+                rows,
+                other);
     }
 
     Anomaly seenOn(List<String> allKeys, boolean confirmed) {

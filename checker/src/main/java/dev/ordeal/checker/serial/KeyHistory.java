@@ -63,6 +63,11 @@ record KeyHistory(
             return answer == Answer.DONE;
         }
 
+        /// The number that the steps of one execution of a flow share; 0 for any other request.
+        long flow() {
+            return SerialCheck.flowOf(operation.argument());
+        }
+
         /// A proxy or an overloaded server has other statuses, which count as no answer.
         boolean isServerError() {
             return answer == Answer.ERROR && status >= 500;
@@ -123,6 +128,11 @@ record KeyHistory(
     KeyHistory as(Purpose test) {
         return new KeyHistory(
                 key, test, fault, wasStruck, requests, sequel, rounds, flaw, circumstances);
+    }
+
+    KeyHistory with(List<Sent> otherRequests) {
+        return new KeyHistory(
+                key, purpose, fault, wasStruck, otherRequests, sequel, rounds, flaw, circumstances);
     }
 
     Sent second() {

@@ -66,6 +66,17 @@ public record PairResult(
                 varying);
     }
 
+    /// The same with the anomalies of another comparison, whose keys then no longer count as matched.
+    PairResult withAnomalies(List<Anomaly> found) {
+        List<String> clean =
+                matched.stream()
+                        .filter(key ->
+                                found.stream().noneMatch(anomaly -> anomaly.keys().contains(key)))
+                        .toList();
+        return new PairResult(
+                pair, keys, clean, missed, found, doubt, noise, late, notes, accepted, varying);
+    }
+
     public boolean hasPassed() {
         return doubt.isEmpty() && anomalies.isEmpty() && !matched.isEmpty();
     }

@@ -147,6 +147,13 @@ public record SerialCheck(
                 : 0;
     }
 
+    /// The [number][#FLOW] of the execution of a flow to which a request with this argument belongs; 0 if it is no flow.
+    public static long flowOf(@Nullable Object argument) {
+        return argument instanceof Map<?, ?> fields && fields.get(FLOW) instanceof Number number
+                ? number.longValue()
+                : 0;
+    }
+
     public static String requestName(String operation, int step) {
         return step == 0 ? operation : operation + "#" + step;
     }

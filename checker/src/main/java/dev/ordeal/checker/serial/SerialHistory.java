@@ -77,22 +77,59 @@ public final class SerialHistory {
             return PairResult.notCompared(
                     pair.name(), tested.stream().map(KeyHistory::key).toList(), unusable.get());
         }
-        References learned = learned(pair, tested, alsoIgnored);
+        References learned = learned(pair, serial, tested, alsoIgnored);
+        PairResult result =
+                new PairJudge(
+                                check,
+                                pair,
+                                learned,
+                                new Controls(
+                                        pair,
+                                        learned,
+                                        withRequestsOf(pair, Purpose.CONTROL),
+                                        withRequestsOf(pair, Purpose.JOB_ORDER)),
+                                pair.purpose().needsRecovery()
+                                        ? routesOfStart(learned, pair)
+                                        : List.of())
+                        .judge(tested);
+        return WholeFlows.of(pair, tested.getFirst(), references)
+                .filter(flows ->
+                        result.anomalies().isEmpty() && WholeFlows.areUnchecked(pair, learned))
+                .map(flows -> result.withAnomalies(beyondLimit(pair, flows, tested, alsoIgnored)))
+                .orElse(result);
+    }
+
+    private List<Anomaly> beyondLimit(
+            Pair pair, WholeFlows flows, List<KeyHistory> tested, List<String> alsoIgnored) {
+        References whole = learned(pair, referencesOf(pair, flows), tested, alsoIgnored);
         return new PairJudge(
                         check,
                         pair,
-                        learned,
-                        new Controls(
-                                pair,
-                                learned,
-                                withRequestsOf(pair, Purpose.CONTROL),
-                                withRequestsOf(pair, Purpose.JOB_ORDER)),
-                        pair.purpose().needsRecovery() ? routesOfStart(learned, pair) : List.of())
-                .judge(tested);
+                        whole,
+                        new Controls(pair, whole, flows.controls(), List.of()),
+                        List.of())
+                        .judge(
+                                tested.stream()
+                                        .filter(test ->
+                                                test.first().isDone() && test.second().isDone())
+                                        .toList())
+                        .anomalies()
+                        .stream()
+                        .map(anomaly -> flows.explained(anomaly, pair))
+                        .toList();
     }
 
-    private References learned(Pair pair, List<KeyHistory> tested, List<String> alsoIgnored) {
+    private Map<List<Actor>, List<KeyHistory>> referencesOf(Pair pair, WholeFlows flows) {
         Map<List<Actor>, List<KeyHistory>> serial = referencesOf(pair.sequences());
+        serial.putAll(flows.references());
+        return serial;
+    }
+
+    private References learned(
+            Pair pair,
+            Map<List<Actor>, List<KeyHistory>> serial,
+            List<KeyHistory> tested,
+            List<String> alsoIgnored) {
         return new References(
                 serial,
                 reader(serial, tested, alsoIgnored),
@@ -148,10 +185,21 @@ public final class SerialHistory {
 
     /// For the history of a finding, which has one pair. Empty if its references cannot be used.
     public Optional<Exposure> exposureOf(String field) {
-        return tests().keySet().stream()
+        return tests().entrySet().stream()
                 .findFirst()
-                .filter(pair -> References.whyUnusable(referencesOf(pair.sequences())).isEmpty())
-                .map(pair -> Exposure.of(field, check, pair, learned(pair, List.of(), List.of())));
+                .filter(tests ->
+                        References.whyUnusable(referencesOf(tests.getKey().sequences())).isEmpty())
+                .map(tests -> exposureOf(field, tests.getKey(), tests.getValue().getFirst()));
+    }
+
+    /// A refusal counts in whichever step of a flow it comes.
+    private Exposure exposureOf(String field, Pair pair, KeyHistory test) {
+        Map<List<Actor>, List<KeyHistory>> serial =
+                WholeFlows.of(pair, test, references)
+                        .filter(flows -> field.equals(SerialCheck.ANSWERS))
+                        .map(flows -> referencesOf(pair, flows))
+                        .orElseGet(() -> referencesOf(pair.sequences()));
+        return Exposure.of(field, check, pair, learned(pair, serial, List.of(), List.of()));
     }
 
     /// The effect of the last request of the reference with this key. The history needs the references without that request, too.

@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The serial check from `explore` to `retest`, on services that `generated.py` makes from a seed.
 final class SerialSearchIT {
@@ -92,6 +94,39 @@ final class SerialSearchIT {
                 .doesNotContain("unconfirmed");
         assertThat(service.ordeal(2, EXPLORE + "--tries 2 --known fc068fa357"))
                 .contains("known as fc068fa357: " + grave, "known as fc068fa357: " + mild);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void twoBuyersOfTheLastItemAreFoundIfOnlyAnEarlierStepChecksTheStock(int stock)
+            throws IOException {
+        DescribedService service = new DescribedService(directory);
+        service.write(
+                "checkout.py",
+                """
+                name: shop
+                services: {api: {start: [python3, checkout.py, "{data}", "%s"], ports: {client: 8000}}}
+                serial: true
+                settle: 1s
+                operations:
+                  buy:
+                    steps:
+                      - {http: "POST /{key}", keep: {cart: /cart}, refused: [409]}
+                      - {http: "PUT /{key}/{cart}", refused: [409]}
+                  item: {at: end, http: "GET /{key}"}
+                """
+                        .formatted(stock));
+
+        assertThat(service.ordeal(1, EXPLORE + "--tries 2"))
+                .contains(
+                        "VIOLATED: both accepted: in buy#2 + buy#2, both requests succeeded, and item/sold is %s."
+                                .formatted(stock + 1),
+                        "the second is refused, and it is %s. Only buy#1 checks that limit"
+                                .formatted(stock),
+                        "buy A, then buy B");
+        service.ordeal(0, "keep DIR/results/latest DIR/kept.json");
+        Files.createFile(directory.resolve("fixed"));
+        assertThat(service.ordeal(0, RETEST)).contains("not found again");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.workloads.plan.Episode.Disruption;
 import dev.ordeal.workloads.plan.Episode.Request;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// @param name as the check calls the pair. Several pairings may have the same one, with other users or another preparation
 /// @param detail tells it from the others with its name and variant; often empty
 /// @param sequel sent after the pair, just before the reads
-/// @param jobOrders what a confirmation needs beside the references
 record Pairing(
         Purpose purpose,
         String name,
@@ -25,7 +25,15 @@ record Pairing(
         Request a,
         Request b,
         List<Request> sequel,
-        List<JobOrder> jobOrders) {
+        FurtherOrders further) {
+    /// What the check needs beside the serial orders of the two requests.
+    ///
+    /// @param ofJobs only in a confirmation
+    /// @param hasWholeFlows whether the two are steps of flows that also run one after the other, since an earlier step has their limit
+    record FurtherOrders(List<JobOrder> ofJobs, boolean hasWholeFlows) {
+        static final FurtherOrders NONE = new FurtherOrders(List.of(), false);
+    }
+
     /// Runs a job as a whole at another place than the references do.
     ///
     /// @param isOfB whether it is the job of the second request
@@ -58,7 +66,7 @@ record Pairing(
                 request,
                 request,
                 List.of(),
-                List.of());
+                FurtherOrders.NONE);
     }
 
     static Pairing race(List<Request> preparation, Request a, Request b) {
@@ -70,7 +78,7 @@ record Pairing(
                 a,
                 b,
                 List.of(),
-                List.of());
+                FurtherOrders.NONE);
     }
 
     private static String nameOf(Request request) {
@@ -80,18 +88,38 @@ record Pairing(
 
     Pairing withDetail(String more) {
         return new Pairing(
-                purpose, name, (detail + " " + more).strip(), preparation, a, b, sequel, jobOrders);
+                purpose, name, (detail + " " + more).strip(), preparation, a, b, sequel, further);
     }
 
     Pairing followedBy(List<Request> requests) {
         return requests.isEmpty()
                 ? this
-                : new Pairing(purpose, name, detail, preparation, a, b, requests, jobOrders)
+                : new Pairing(purpose, name, detail, preparation, a, b, requests, further)
                         .withDetail("then " + nameOf(requests.getLast()));
     }
 
     Pairing withJobOrders(List<JobOrder> orders) {
-        return new Pairing(purpose, name, detail, preparation, a, b, sequel, orders);
+        return new Pairing(
+                purpose,
+                name,
+                detail,
+                preparation,
+                a,
+                b,
+                sequel,
+                new FurtherOrders(orders, further.hasWholeFlows));
+    }
+
+    Pairing withWholeFlows(boolean hasThem) {
+        return new Pairing(
+                purpose,
+                name,
+                detail,
+                preparation,
+                a,
+                b,
+                sequel,
+                new FurtherOrders(further.ofJobs, hasThem));
     }
 
     boolean isRace() {
@@ -104,18 +132,41 @@ record Pairing(
 
     /// Whether its request is sent while a job is held that something else has started.
     boolean overtakesOtherJob() {
-        return purpose == Purpose.WITH_JOB && !jobOrders.isEmpty();
+        return purpose == Purpose.WITH_JOB && !further.ofJobs.isEmpty();
     }
 
     boolean awaitsSlowJob() {
-        return !isRace() && jobOrders.stream().anyMatch(order -> order.hold == null);
+        return !isRace() && further.ofJobs.stream().anyMatch(order -> order.hold == null);
     }
 
     /// The serial executions that the check compares with.
     List<Sequence> sequences() {
-        return isRace() || isRetry()
-                ? List.of(then(), then(a), then(b), then(a, b), then(b, a))
-                : List.of(then(), then(a));
+        if (!isRace() && !isRetry()) {
+            return List.of(then(), then(a));
+        }
+        return Stream.concat(
+                        Stream.of(then(), then(a), then(b), then(a, b), then(b, a)),
+                        further.hasWholeFlows
+                                ? Stream.of(wholeFlows(a, b), wholeFlows(b, a))
+                                : Stream.empty())
+                .toList();
+    }
+
+    /// All steps of the second request's flow come after the first request.
+    Sequence wholeFlows(Request first, Request second) {
+        Predicate<Request> isOfSecond = step -> flowOf(step) == flowOf(second);
+        return new Sequence(
+                Stream.of(
+                                preparation.stream().filter(isOfSecond.negate()),
+                                Stream.of(first),
+                                preparation.stream().filter(isOfSecond),
+                                Stream.of(second))
+                        .flatMap(part -> part)
+                        .toList());
+    }
+
+    private static long flowOf(Request request) {
+        return SerialCheck.flowOf(request.operation().argument());
     }
 
     Sequence then(Request... requests) {

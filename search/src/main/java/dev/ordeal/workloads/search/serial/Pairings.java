@@ -182,7 +182,10 @@ final class Pairings {
         if (!identical.equals(distinct)) {
             races.addAll(races(identical, one, one, isSeen && one.request().step() > 1));
         }
-        races.addAll(races(distinct, one, one, isSeen));
+        int limit = survey.limit(one);
+        boolean isLimitedEarlier = survey.isLimitedEarlier(one);
+        races.addAll(
+                races(distinct.withWholeFlows(isLimitedEarlier && limit == 1), one, one, isSeen));
         if (survey.worksForOtherUser(one)) {
             races.addAll(
                     races(
@@ -191,7 +194,6 @@ final class Pairings {
                             one,
                             isSeen));
         }
-        int limit = survey.limit(one);
         if (limit > 1) {
             Pairing atLimit =
                     pairing(
@@ -200,7 +202,7 @@ final class Pairings {
                             Copy.repetition(limit - 1),
                             one,
                             Copy.repetition(limit));
-            races.addAll(races(atLimit, one, one, true));
+            races.addAll(races(atLimit.withWholeFlows(isLimitedEarlier), one, one, true));
         }
         races.addAll(withWarmCache(distinct, one, one));
         sequels(one, one)

@@ -275,12 +275,24 @@ final class RequestSurvey {
 
     /// How often the request succeeds on one key before it, or an earlier step of its flow, is refused; 0 if that never happened.
     int limit(Surveyed one) {
-        Integer done = first.successes().get(keysOfRepetitions.getOrDefault(one.request, ""));
+        Integer done = successesOf(one).orElse(null);
         int steps = supply.upTo(one.request, Copy.FIRST).size();
         // A step without a visible effect is only judged by its own refusal.
         return done == null || (done % steps != steps - 1 && one.changedReads().isEmpty())
                 ? 0
                 : done / steps;
+    }
+
+    /// Whether an earlier step of its flow is the one that is refused at its [#limit].
+    boolean isLimitedEarlier(Surveyed one) {
+        int steps = supply.upTo(one.request, Copy.FIRST).size();
+        return limit(one) > 0
+                && successesOf(one).filter(done -> done % steps != steps - 1).isPresent();
+    }
+
+    private Optional<Integer> successesOf(Surveyed one) {
+        return Optional.ofNullable(
+                first.successes().get(keysOfRepetitions.getOrDefault(one.request, "")));
     }
 
     boolean worksForOtherUser(Surveyed one) {

@@ -350,7 +350,7 @@ final class SerialTry {
     }
 
     private void addJobOrders(Pairing pairing) {
-        for (JobOrder order : pairing.jobOrders()) {
+        for (JobOrder order : pairing.further().ofJobs()) {
             add(
                     Purpose.JOB_ORDER,
                     supply.settleNanos(),

@@ -95,7 +95,12 @@ public final class SerialVariants {
                         && ofA.holds().equals(ofB.holds());
         List<Interference> today =
                 switch (pairing.purpose()) {
-                    case RACE -> holds.ofRace(pairing, ofA, ofB, areAlike);
+                    case RACE ->
+                            holds.ofRace(
+                                    pairing.withWholeFlows(hasWholeFlows(stored, pairing)),
+                                    ofA,
+                                    ofB,
+                                    areAlike);
                     case RETRY -> retries(stored, pairing, ofA, interruptions);
                     case WITH_JOB -> withJob(test, pairing, ofA, holds, traces.otherJobs());
                     case REPEAT -> List.of(new Interference(pairing, false, null, 0));
@@ -133,6 +138,13 @@ public final class SerialVariants {
                         stored.withEpisodes(
                                 SerialTry.confirming(supply, some, /* isIrreversible= */ false)
                                         .episodes));
+    }
+
+    private static boolean hasWholeFlows(Scenario stored, Pairing race) {
+        Pairing.Sequence whole = race.wholeFlows(race.a(), race.b());
+        return !whole.requests().equals(race.then(race.a(), race.b()).requests())
+                && race.a().operation().f().equals(race.b().operation().f())
+                && episodesWith(stored, whole).findAny().isPresent();
     }
 
     /// A fix often leaves a single effect, which a search would not interrupt.
@@ -192,13 +204,17 @@ public final class SerialVariants {
 
     private static Optional<StrikePoints> trace(
             Scenario stored, Traces traces, Pairing.Sequence sequence) {
+        return episodesWith(stored, sequence)
+                .flatMap(episode -> Stream.ofNullable(traces.requests().get(episode.key())))
+                .findFirst();
+    }
+
+    private static Stream<Episode> episodesWith(Scenario stored, Pairing.Sequence sequence) {
         List<?> wanted = new Pairing.Sequence(sequence.requests()).operations();
         return stored.plan().episodes().stream()
                 .filter(episode ->
                         new Pairing.Sequence(SerialTry.requestsOf(episode))
                                 .operations()
-                                .equals(wanted))
-                .flatMap(episode -> Stream.ofNullable(traces.requests().get(episode.key())))
-                .findFirst();
+                                .equals(wanted));
     }
 }
