@@ -62,12 +62,23 @@ record Cells(List<State> columns, String key) {
                 shown.add("…");
             }
             if (all.isEmpty()) {
-                texts.add(field.aspect() == Aspect.STATUS ? "found" : "absent");
+                texts.add(withoutValue(field));
             } else {
                 texts.add(renamed(all.size() == 1 && !isLong ? all.getFirst() : shown.toString()));
             }
         }
         return texts;
+    }
+
+    private static String withoutValue(Field field) {
+        if (field.aspect() == Aspect.STATUS) {
+            return "found";
+        }
+        boolean isChange =
+                RowsRead.Place.of(field.path())
+                        .filter(place -> place.kind().equals(RowChange.CHANGED))
+                        .isPresent();
+        return isChange ? "none" : "absent";
     }
 
     /// The values of each column, apart from those that all columns have.
