@@ -111,7 +111,7 @@ final class SerialSearchIT {
                 operations:
                   buy:
                     steps:
-                      - {http: "POST /{key}", keep: {cart: /cart}, refused: [409]}
+                      - {http: "POST /{key}", keep: {cart: /cart}, refused: [200 SOLD_OUT]}
                       - {http: "PUT /{key}/{cart}", refused: [409]}
                   item: {at: end, http: "GET /{key}"}
                 """

@@ -28,7 +28,7 @@ class Shop(BaseHTTPRequestHandler):
         self.reply(200, {"sold": len(carts(self.path[1:]))})
 
     def do_POST(self) -> None:
-        self.reply(409 if len(carts(self.path[1:])) >= STOCK else 200, {"cart": uuid.uuid4().hex})
+        self.reply(200, {"code": "SOLD_OUT"} if len(carts(self.path[1:])) >= STOCK else {"cart": uuid.uuid4().hex})
 
     def do_PUT(self) -> None:
         _, key, cart = self.path.split("/")
