@@ -3,6 +3,7 @@ package dev.ordeal.checker.serial;
 import dev.ordeal.checker.Judgement;
 import java.io.Serializable;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// What the episodes of one pair in one history have shown. An interrupted request and its retry are a pair too.
@@ -66,15 +67,27 @@ public record PairResult(
                 varying);
     }
 
-    /// The same with the anomalies of another comparison, whose keys then no longer count as matched.
-    PairResult withAnomalies(List<Anomaly> found) {
+    /// The same with the anomalies of another comparison, whose keys then no longer count as matched. Its notes, and the anomalies that
+    /// `accept` hides in it, are added.
+    PairResult withAnomaliesOf(PairResult other, UnaryOperator<Anomaly> reworded) {
+        List<Anomaly> found = other.anomalies.stream().map(reworded).toList();
         List<String> clean =
                 matched.stream()
                         .filter(key ->
                                 found.stream().noneMatch(anomaly -> anomaly.keys().contains(key)))
                         .toList();
         return new PairResult(
-                pair, keys, clean, missed, found, doubt, noise, late, notes, accepted, varying);
+                pair,
+                keys,
+                clean,
+                missed,
+                found,
+                doubt,
+                noise,
+                late,
+                Stream.concat(notes.stream(), other.notes.stream()).distinct().toList(),
+                Stream.concat(accepted.stream(), other.accepted.stream().map(reworded)).toList(),
+                varying);
     }
 
     public boolean hasPassed() {

@@ -95,28 +95,22 @@ public final class SerialHistory {
         return WholeFlows.of(pair, tested.getFirst(), references)
                 .filter(flows ->
                         result.anomalies().isEmpty() && WholeFlows.areUnchecked(pair, learned))
-                .map(flows -> result.withAnomalies(beyondLimit(pair, flows, tested, alsoIgnored)))
+                .map(flows ->
+                        result.withAnomaliesOf(
+                                beyondLimit(pair, flows, tested, alsoIgnored),
+                                anomaly -> flows.explained(anomaly, pair)))
                 .orElse(result);
     }
 
-    private List<Anomaly> beyondLimit(
+    private PairResult beyondLimit(
             Pair pair, WholeFlows flows, List<KeyHistory> tested, List<String> alsoIgnored) {
         References whole = learned(pair, referencesOf(pair, flows), tested, alsoIgnored);
-        return new PairJudge(
-                        check,
-                        pair,
-                        whole,
-                        new Controls(pair, whole, flows.controls(), List.of()),
-                        List.of())
-                        .judge(
-                                tested.stream()
-                                        .filter(test ->
-                                                test.first().isDone() && test.second().isDone())
-                                        .toList())
-                        .anomalies()
-                        .stream()
-                        .map(anomaly -> flows.explained(anomaly, pair))
-                        .toList();
+        Controls controls = new Controls(pair, whole, flows.controls(), List.of());
+        return new PairJudge(check, pair, whole, controls, List.of())
+                .judge(
+                        tested.stream()
+                                .filter(test -> test.first().isDone() && test.second().isDone())
+                                .toList());
     }
 
     private Map<List<Actor>, List<KeyHistory>> referencesOf(Pair pair, WholeFlows flows) {
