@@ -184,15 +184,11 @@ final class Pairings {
         }
         int limit = survey.limit(one);
         boolean isLimitedEarlier = survey.isLimitedEarlier(one);
-        races.addAll(
-                races(distinct.withWholeFlows(isLimitedEarlier && limit == 1), one, one, isSeen));
+        boolean hasWholeFlows = isLimitedEarlier && limit == 1;
+        races.addAll(races(distinct.withWholeFlows(hasWholeFlows), one, one, isSeen));
         if (survey.worksForOtherUser(one)) {
-            races.addAll(
-                    races(
-                            pairing(List.of(), one, Copy.FIRST, one, Copy.OF_OTHER_USER),
-                            one,
-                            one,
-                            isSeen));
+            Pairing ofTwoUsers = pairing(List.of(), one, Copy.FIRST, one, Copy.OF_OTHER_USER);
+            races.addAll(races(ofTwoUsers.withWholeFlows(hasWholeFlows), one, one, isSeen));
         }
         if (limit > 1) {
             Pairing atLimit =

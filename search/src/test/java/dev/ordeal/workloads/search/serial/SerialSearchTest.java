@@ -3,16 +3,20 @@ package dev.ordeal.workloads.search.serial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.serial.SerialCheck;
+import dev.ordeal.workloads.plan.Episode;
+import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.experiment.EarlierSearches;
 import dev.ordeal.workloads.search.experiment.ExperimentList;
 import dev.ordeal.workloads.search.experiment.Sighting;
 import dev.ordeal.workloads.search.serial.ModelService.Behaviour;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -193,6 +197,58 @@ final class SerialSearchTest {
 
         assertThat(SerialSummary.of(list.account()).whyUndecided())
                 .contains("seen, but not confirmed", "its references did not run");
+    }
+
+    @Test
+    void twoUsersGetWholeFlowsIfAnEarlierStepAllowsOnlyOne() throws IOException {
+        String description =
+                """
+                services: {api: {start: [sleep, "1"], ports: {client: 8000}}}
+                serial: true
+                operations:
+                  login: {at: session, http: "POST /login/{client}"}
+                  item: {at: end, http: "GET /{key}"}
+                  buy: {steps: [{http: "POST /{key}/checkout"}, {http: "POST /{key}/pay"}]}
+                """;
+        SerialSearch search =
+                new SerialSearch(
+                        Specs.ofOperations(
+                                Files.writeString(directory.resolve("ordeal.yaml"), description),
+                                1),
+                        List.of(),
+                        "buy#2 + buy#2"::equals,
+                        new ExperimentList(earlier, List.of()));
+        SerialSearch.Turn survey = search.takeTurn();
+        // When the survey repeats the flow, the second checkout is refused.
+        Map<String, Integer> successes =
+                survey.episodes().stream()
+                        .filter(episode ->
+                                episode.before().size() == 2 * RequestSupply.MAX_REPETITIONS)
+                        .collect(Collectors.toMap(Episode::key, episode -> 2));
+
+        search.learn(
+                survey,
+                new SerialLesson(
+                        "",
+                        List.of(),
+                        service.run(survey.episodes()).samples(),
+                        successes,
+                        Traces.OtherJobs.NONE,
+                        false));
+
+        assertThat(search.takeTurn().episodes())
+                .map(SerialSearchTest::usersOf)
+                .contains("1122", "2211");
+    }
+
+    /// The number of the user of each request.
+    private static String usersOf(Episode episode) {
+        return Stream.concat(episode.before().stream(), Stream.ofNullable(episode.first()))
+                .map(request ->
+                        request.operation().argument() instanceof Map<?, ?> marks
+                                ? String.valueOf(marks.get(SerialCheck.AS_USER))
+                                : "")
+                .collect(Collectors.joining());
     }
 
     @Test
