@@ -81,8 +81,8 @@ public record Anomaly(
     ///
     /// @param words for the sentence, after the name of the pair
     /// @param elements the objects of the list that is wrong, each as a JSON text
-    /// @param haveBothSucceeded whether both requests did, and the two serial orders of just these requests show what is wrong
-    public record Contradiction(String words, List<String> elements, boolean haveBothSucceeded)
+    /// @param isShownByBothOrders whether both requests succeeded, and the two serial orders of just these requests show what is wrong
+    public record Contradiction(String words, List<String> elements, boolean isShownByBothOrders)
             implements Serializable {}
 
     /// Those that violate the check.

@@ -64,8 +64,8 @@ record KeyHistory(
         }
 
         /// The number that the steps of one execution of a flow share; 0 for any other request.
-        long flow() {
-            return SerialCheck.flowOf(operation.argument());
+        int flow() {
+            return SerialCheck.mark(operation.argument(), SerialCheck.FLOW);
         }
 
         /// A proxy or an overloaded server has other statuses, which count as no answer.

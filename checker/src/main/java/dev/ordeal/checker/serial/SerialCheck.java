@@ -11,10 +11,12 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -141,17 +143,25 @@ public record SerialCheck(
 
     /// The one step of its flow that a request with this argument sends; 0 if it is no flow.
     public static int stepOf(@Nullable Object argument) {
-        return argument instanceof Map<?, ?> fields
-                        && fields.get(ONLY_STEP) instanceof Number number
+        return mark(argument, ONLY_STEP);
+    }
+
+    /// The number that the argument of a request has under a name such as [#AS_USER]; 0 if it has none.
+    public static int mark(@Nullable Object argument, String name) {
+        return argument instanceof Map<?, ?> fields && fields.get(name) instanceof Number number
                 ? number.intValue()
                 : 0;
     }
 
-    /// The [number][#FLOW] of the execution of a flow to which a request with this argument belongs; 0 if it is no flow.
-    public static long flowOf(@Nullable Object argument) {
-        return argument instanceof Map<?, ?> fields && fields.get(FLOW) instanceof Number number
-                ? number.longValue()
-                : 0;
+    /// The requests of a race, with all steps of the second request's flow after the first request. The search plans references in this
+    /// order, and the check looks them up by it.
+    public static <T> List<T> asWholeFlows(
+            List<T> preparation, T first, T second, ToIntFunction<T> flow) {
+        return Stream.concat(preparation.stream(), Stream.of(first, second))
+                .sorted(
+                        Comparator.comparing(
+                                step -> flow.applyAsInt(step) == flow.applyAsInt(second)))
+                .toList();
     }
 
     public static String requestName(String operation, int step) {

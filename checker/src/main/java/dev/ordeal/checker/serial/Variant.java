@@ -2,9 +2,7 @@ package dev.ordeal.checker.serial;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The ways in which a request can race with itself. Each can show a bug that the others cannot.
@@ -21,6 +19,10 @@ public enum Variant {
 
     /// An operation of a plan or of a history.
     public record Sent(String f, @Nullable Object argument) {
+        private int user() {
+            return SerialCheck.mark(argument, SerialCheck.AS_USER);
+        }
+
         private boolean isSameRequest(Sent other) {
             return f.equals(other.f)
                     && SerialCheck.stepOf(argument) == SerialCheck.stepOf(other.argument);
@@ -37,16 +39,10 @@ public enum Variant {
         if (requests.subList(0, requests.size() - 2).stream().anyMatch(one::isSameRequest)) {
             return AT_THE_LIMIT;
         }
-        if (!userOf(one.argument).equals(userOf(other.argument))) {
+        if (one.user() != other.user()) {
             return TWO_USERS;
         }
         return Objects.equals(one.argument, other.argument) ? IDENTICAL : DISTINCT;
-    }
-
-    private static Optional<?> userOf(@Nullable Object argument) {
-        return argument instanceof Map<?, ?> fields
-                ? Optional.ofNullable(fields.get(SerialCheck.AS_USER))
-                : Optional.empty();
     }
 
     /// Follows the name of a pair, in the ids of bugs and under `accept`, so the wording must not change.

@@ -32,7 +32,15 @@ record WholeFlows(Map<List<Actor>, List<KeyHistory>> references, String refusedS
                 List.of(
                         List.of(test.first(), test.second()),
                         List.of(test.second(), test.first()))) {
-            List<Actor> whole = inTurn(test, order.getFirst(), order.getLast());
+            List<Actor> whole =
+                    SerialCheck.asWholeFlows(
+                                    preparationOf(test),
+                                    order.getFirst(),
+                                    order.getLast(),
+                                    Sent::flow)
+                            .stream()
+                            .map(Sent::actor)
+                            .toList();
             List<KeyHistory> equal = all.getOrDefault(whole, List.of());
             if (References.whyUnusable(Map.of(whole, equal)).isPresent()) {
                 return Optional.empty();
@@ -47,19 +55,6 @@ record WholeFlows(Map<List<Actor>, List<KeyHistory>> references, String refusedS
                     equal.stream().map(episode -> asPair(episode, test, order)).toList());
         }
         return Optional.of(new WholeFlows(references, refusedStep));
-    }
-
-    /// The requests of a test, with all steps of the second flow after the first flow.
-    private static List<Actor> inTurn(KeyHistory test, Sent first, Sent second) {
-        List<Sent> preparation = preparationOf(test);
-        return Stream.of(
-                        preparation.stream().filter(sent -> sent.flow() != second.flow()),
-                        Stream.of(first),
-                        preparation.stream().filter(sent -> sent.flow() == second.flow()),
-                        Stream.of(second))
-                .flatMap(part -> part)
-                .map(Sent::actor)
-                .toList();
     }
 
     private static List<Sent> preparationOf(KeyHistory test) {
@@ -121,6 +116,6 @@ record WholeFlows(Map<List<Actor>, List<KeyHistory>> references, String refusedS
                         "%s. Only %s checks that limit, and both had passed it"
                                 .formatted(ofSteps.words(), refusedStep),
                         ofSteps.elements(),
-                        /* haveBothSucceeded= */ false));
+                        /* isShownByBothOrders= */ false));
     }
 }

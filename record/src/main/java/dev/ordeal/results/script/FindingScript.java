@@ -293,7 +293,7 @@ public final class FindingScript {
                 found.anomaly != null
                         && fields().allMatch(compared::contains)
                         && found.anomaly.contradiction() != null
-                        && found.anomaly.contradiction().haveBothSucceeded();
+                        && found.anomaly.contradiction().isShownByBothOrders();
         commands.lines.add("compare " + (canJudge ? "judge" : "print"));
     }
 

@@ -7,7 +7,6 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.workloads.plan.Episode.Disruption;
 import dev.ordeal.workloads.plan.Episode.Request;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -154,19 +153,11 @@ record Pairing(
 
     /// All steps of the second request's flow come after the first request.
     Sequence wholeFlows(Request first, Request second) {
-        Predicate<Request> isOfSecond = step -> flowOf(step) == flowOf(second);
-        return new Sequence(
-                Stream.of(
-                                preparation.stream().filter(isOfSecond.negate()),
-                                Stream.of(first),
-                                preparation.stream().filter(isOfSecond),
-                                Stream.of(second))
-                        .flatMap(part -> part)
-                        .toList());
+        return new Sequence(SerialCheck.asWholeFlows(preparation, first, second, Pairing::flowOf));
     }
 
-    private static long flowOf(Request request) {
-        return SerialCheck.flowOf(request.operation().argument());
+    private static int flowOf(Request request) {
+        return SerialCheck.mark(request.operation().argument(), SerialCheck.FLOW);
     }
 
     Sequence then(Request... requests) {
