@@ -45,15 +45,15 @@ record Interruptions(Services services, List<Fault> allowed, long settleNanos) {
     /// Kills the caller after each of these calls, for a retry.
     List<Interference> crashes(Pairing retry, List<Point> points) {
         return points.stream()
-                .flatMap(point ->
-                        fault(KILL, point.service())
-                                .map(kill ->
-                                        new Interference(
-                                                retry,
-                                                false,
-                                                at(point, true, kill, MILLI),
-                                                point.rank())))
+                .flatMap(point -> killCaller(retry, point, true, point.rank()))
                 .toList();
+    }
+
+    private Stream<Interference> killCaller(
+            Pairing pairing, Point point, boolean isAfter, int rank) {
+        return fault(KILL, point.service())
+                .map(kill ->
+                        new Interference(pairing, false, at(point, isAfter, kill, MILLI), rank));
     }
 
     /// The route fails every request, until the request and its job have had time to call it.
@@ -102,26 +102,13 @@ record Interruptions(Services services, List<Fault> allowed, long settleNanos) {
                 .distinct()
                 .filter(caller -> !footprint.stores().contains(caller))
                 .flatMap(caller -> fault(KILL, caller))
-                .forEach(kill ->
-                        all.add(
-                                new Interference(
-                                        pairing,
-                                        false,
-                                        new Disruption(new Strike(1, 0, MILLI, kill, 1), 0, false),
-                                        0)));
+                .map(kill -> new Disruption(new Strike(1, 0, MILLI, kill, 1), 0, false))
+                .forEach(kill -> all.add(new Interference(pairing, false, kill, 0)));
         // A job may be lost when it has been taken, or be done again after any of its effects.
         footprint.job().stream()
                 .limit(1)
-                .map(Call::point)
-                .forEach(first ->
-                        fault(KILL, first.service())
-                                .forEach(kill ->
-                                        all.add(
-                                                new Interference(
-                                                        pairing,
-                                                        false,
-                                                        at(first, false, kill, MILLI),
-                                                        0))));
+                .flatMap(first -> killCaller(pairing, first.point(), false, 0))
+                .forEach(all::add);
         all.addAll(
                 crashes(
                         pairing,
@@ -193,13 +180,8 @@ record Interruptions(Services services, List<Fault> allowed, long settleNanos) {
                         Stream.ofNullable(call.reply())
                                 .flatMap(reply ->
                                         fault(KILL, call.peer())
-                                                .map(kill ->
-                                                        ranked.apply(
-                                                                        at(
-                                                                                reply, false, kill,
-                                                                                MILLI),
-                                                                        2)
-                                                                .after(crashAtRest))))
+                                                .map(kill -> at(reply, false, kill, MILLI)))
+                                .map(crash -> ranked.apply(crash, 2).after(crashAtRest)))
                 .flatMap(some -> some);
     }
 

@@ -275,19 +275,19 @@ final class RequestSurvey {
 
     /// How often the request succeeds on one key before it, or an earlier step of its flow, is refused; 0 if that never happened.
     int limit(Surveyed one) {
-        Integer done = successesOf(one).orElse(null);
-        int steps = supply.upTo(one.request, Copy.FIRST).size();
         // A step without a visible effect is only judged by its own refusal.
-        return done == null || (done % steps != steps - 1 && one.changedReads().isEmpty())
+        return isLimitedEarlier(one) && one.changedReads().isEmpty()
                 ? 0
-                : done / steps;
+                : successesOf(one).orElse(0) / stepsUpTo(one);
     }
 
-    /// Whether an earlier step of its flow is the one that is refused at its [#limit].
+    /// Whether its repetitions ended with the refusal of an earlier step of its flow.
     boolean isLimitedEarlier(Surveyed one) {
-        int steps = supply.upTo(one.request, Copy.FIRST).size();
-        return limit(one) > 0
-                && successesOf(one).filter(done -> done % steps != steps - 1).isPresent();
+        return successesOf(one).filter(done -> (done + 1) % stepsUpTo(one) != 0).isPresent();
+    }
+
+    private int stepsUpTo(Surveyed one) {
+        return supply.upTo(one.request, Copy.FIRST).size();
     }
 
     private Optional<Integer> successesOf(Surveyed one) {
