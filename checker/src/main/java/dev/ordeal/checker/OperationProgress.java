@@ -86,7 +86,7 @@ final class OperationProgress {
 
     static boolean isAnswered(History history, Operation operation) {
         return operation.outcome() == Outcome.OK
-                || "mismatch".equals(operation.error())
+                || operation.hasMismatch()
                 || history.errorKind(operation.index()) == ErrorKind.REFUSED_HALFWAY
                 || TestCommands.hasFailed(operation);
     }

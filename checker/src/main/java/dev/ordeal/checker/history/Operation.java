@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.api.Internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,12 @@ public record Operation(
 
     /// Begins the `f` of the reads of a declared check. No described operation can have such a name.
     public static final String OF_CHECK = "check:";
+
+    /// Whether the system refused it because a condition was not met, as when a compare-and-set finds another value.
+    @Internal
+    public boolean hasMismatch() {
+        return "mismatch".equals(error);
+    }
 
     /// Whether an operation changes nothing: a read, or a transaction that only reads.
     public static boolean reads(String f, @Nullable Object argument) {

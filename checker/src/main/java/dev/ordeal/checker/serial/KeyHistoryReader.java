@@ -108,7 +108,7 @@ final class KeyHistoryReader {
             return reportsError(operation) ? Answer.REFUSED : Answer.DONE;
         }
         if (history.observed(index)
-                || "mismatch".equals(operation.error())
+                || operation.hasMismatch()
                 || history.errorKind(index) == ErrorKind.REJECTED
                 || status / 100 == 4) {
             return Answer.REFUSED;

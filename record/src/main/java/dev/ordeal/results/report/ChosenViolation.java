@@ -68,8 +68,7 @@ final class ChosenViolation {
         }
         return run.history().operations().reversed().stream()
                 .filter(operation ->
-                        operation.f().equals(operations.getFirst().f())
-                                && !"mismatch".equals(operation.error()))
+                        operation.f().equals(operations.getFirst().f()) && !operation.hasMismatch())
                 .takeWhile(operation -> operation.outcome() != Outcome.OK)
                 .mapToLong(run::endOf)
                 .filter(nanos -> nanos < faults.getFirst().fromNanos())
