@@ -291,10 +291,8 @@ final class DamageTracer {
         Operation only = operations.getFirst();
         boolean metHarshFault =
                 run.timeline.struck().stream()
-                        .anyMatch(strike ->
-                                !strike.isDelayOfOneCall()
-                                        && strike.fromNanos() <= run.endOf(only)
-                                        && strike.toNanos() >= only.invokedNanos());
+                        .anyMatch(
+                                strike -> !strike.isDelayOfOneCall() && run.overlap(strike, only));
         if (operations.size() > 1 || metHarshFault || !run.isApplication()) {
             return operations;
         }
