@@ -16,6 +16,7 @@ import dev.ordeal.checker.commit.ElectionRules;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.linear.Descriptions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +45,7 @@ final class NodeChecks {
                 run.nodes(),
                 found -> CommitRules.check(run.history(), run.nodes(), log, budget, found),
                 () -> CommitRules.firstDivergence(run.history(), run.nodes(), log, budget),
-                "%s nodes applied the same log, which agrees with the clients' results");
+                "%s applied the same log, which agrees with the clients' results");
     }
 
     private static Finding loggedCommit(History history, List<NodeStreams> nodes, Budget budget) {
@@ -64,7 +65,7 @@ final class NodeChecks {
                         nodes,
                         found -> CommitRules.checkLogged(history, nodes, log, budget, found),
                         () -> CommitRules.firstDivergence(history, nodes, log, budget),
-                        "the logs of %s nodes agree on each index that they name more than once, "
+                        "the logs of %s agree on each index that they name more than once, "
                                 + compared
                                 + " in all");
         return compared > 0 || finding.isViolated()
@@ -87,8 +88,8 @@ final class NodeChecks {
                 found -> ElectionRules.check(nodes, budget, found),
                 Optional::empty,
                 isLogged
-                        ? "the logs of %s nodes name at most one leader for each term"
-                        : "%s nodes had at most one leader in each term, and voted at most once in a term");
+                        ? "the logs of %s name at most one leader for each term"
+                        : "%s had at most one leader in each term, and voted at most once in a term");
     }
 
     private static Finding nodes(
@@ -143,7 +144,7 @@ final class NodeChecks {
                 check,
                 evidence,
                 open,
-                kept.formatted(nodes.size()),
+                kept.formatted(Descriptions.many(nodes.size(), "node")),
                 Rule.of(Rule.Kind.ALGORITHM, broken),
                 details);
     }
