@@ -84,7 +84,7 @@ record BareLifeCycle(Ordeal ordeal, Request.Test test) {
         for (Class<?> type : method.getParameterTypes()) {
             if (type != Ordeal.class) {
                 throw new IllegalArgumentException(
-                        "%s gets no %s: one extension of its class fails in virtual time, so none runs there. Move the repeatable test to a class without that extension"
+                        "%s gets no %s: one extension of its class fails in simulation, so none runs there. Move the repeatable test to a class without that extension"
                                 .formatted(method.getName(), type.getSimpleName()));
             }
         }

@@ -56,7 +56,7 @@ final class LifeCycle implements TestExecutionListener {
                         .build(),
                 listener);
         if (listener.failure == null && !listener.hasTested) {
-            return new IllegalStateException("JUnit did not run " + test.id() + " in virtual time");
+            return new IllegalStateException("JUnit did not run " + test.id() + " in simulation");
         }
         return listener.failure;
     }

@@ -128,7 +128,7 @@ public final class SystemOrdeal {
     public SystemOrdeal cluster(String kind) {
         if (kind.equals("jvm") || kind.equals("one-jvm")) {
             throw new IllegalArgumentException(
-                    "a test runs nodes in virtual time with ordeal.nodes(…), not with cluster(\""
+                    "a test runs nodes in simulation with ordeal.nodes(…), not with cluster(\""
                             + kind
                             + "\")");
         }
@@ -216,7 +216,7 @@ public final class SystemOrdeal {
         if (stored.spec().cluster().isVirtual() && stored.spec().system().equals(instanceName)) {
             throw new IllegalArgumentException(
                     file
-                            + " runs in virtual time, in another process, which must find the system: use ordeal.system(Path) with its ordeal.yaml, or list its class in META-INF/services");
+                            + " runs in simulation, in another process, which must find the system: use ordeal.system(Path) with its ordeal.yaml, or list its class in META-INF/services");
         }
         Retest retest = new Retest(folder, new Cancellation());
         if (usesInstance && system instanceof AutoCloseable) {

@@ -153,7 +153,7 @@ final class VirtualTest {
         Throwable ofExtension = FAILED_EXTENSIONS.get(request.test().id());
         if (ofExtension != null) {
             printed.add(
-                    "ordeal: this test runs without its extensions, because one fails in virtual time: "
+                    "ordeal: this test runs without its extensions, because one fails in simulation: "
                             + ofExtension);
         }
         try (TestClasses classes = new TestClasses(request.races())) {

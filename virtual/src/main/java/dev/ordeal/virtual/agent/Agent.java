@@ -139,7 +139,7 @@ public final class Agent implements ClassFileTransformer {
 
     private static void refuse(String why) {
         System.err.printf(
-                "code runs in virtual time on JDK 25 and 24 only: %s. Set ORDEAL_JAVA_HOME to another JDK 25%n",
+                "code runs in simulation on JDK 25 and 24 only: %s. Set ORDEAL_JAVA_HOME to another JDK 25%n",
                 why);
         Runtime.getRuntime().halt(255);
     }

@@ -48,7 +48,7 @@ record Advice(UnaryOperator<String> files, Predicate<String> exists) {
     /// One sentence, with the cure after its first colon.
     String explain(HostException failure) {
         String problem =
-                "virtual time cannot %s here (%s returned %s)"
+                "the simulation cannot %s here (%s returned %s)"
                         .formatted(failure.purpose, failure.call, failure.errno);
         if (failure.call.equals("seccomp") && failure.errno == EBUSY) {
             return problem + ": " + WSL;

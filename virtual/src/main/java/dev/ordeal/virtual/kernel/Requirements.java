@@ -25,11 +25,11 @@ public final class Requirements {
         String system = System.getProperty("os.name") + " on " + System.getProperty("os.arch");
         if (!system.matches("Linux on (amd64|aarch64)")) {
             return Optional.of(
-                    "virtual time needs Linux on x86-64 or arm64, and this is " + system);
+                    "the simulation needs Linux on x86-64 or arm64, and this is " + system);
         }
         if (Runtime.version().feature() < OLDEST_JAVA) {
             return Optional.of(
-                    "the tool needs a JDK 25 or 24 for virtual time, and runs on "
+                    "the tool needs a JDK 25 or 24 for the simulation, and runs on "
                             + Runtime.version().feature()
                             + ": install a JDK 25, or set ORDEAL_JAVA_HOME to its directory");
         }
@@ -37,7 +37,7 @@ public final class Requirements {
         String[] parts = version.split("\\D", 3);
         if (parts.length > 1
                 && Integer.parseInt(parts[0]) * 1000 + Integer.parseInt(parts[1]) < OLDEST_LINUX) {
-            return Optional.of("virtual time needs Linux 5.19 or newer, and this is " + version);
+            return Optional.of("the simulation needs Linux 5.19 or newer, and this is " + version);
         }
         return whyNotWithPagesOf(pageBytes());
     }
@@ -46,7 +46,7 @@ public final class Requirements {
         return bytes == SharedMemory.PAGE
                 ? Optional.empty()
                 : Optional.of(
-                        "virtual time is tested only with pages of 4 KiB, and this kernel has %s KiB: use a kernel or a virtual machine with pages of 4 KiB"
+                        "the simulation is tested only with pages of 4 KiB, and this kernel has %s KiB: use a kernel or a virtual machine with pages of 4 KiB"
                                 .formatted(bytes >> 10));
     }
 

@@ -65,7 +65,7 @@ final class Trial {
         return lines.contains("runs") && program.exitCode() == 0
                 ? Optional.empty()
                 : Optional.of(
-                        "/bin/sh fails in virtual time (exit code %s, %s): use --cluster process"
+                        "/bin/sh fails in simulation (exit code %s, %s): use --cluster process"
                                 .formatted(program.exitCode(), lines));
     }
 
