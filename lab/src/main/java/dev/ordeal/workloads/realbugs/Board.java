@@ -98,8 +98,8 @@ public record Board(
                 # Bugs of others that Ordeal reproduces
 
                 `./ordeal real-bugs` tests Ordeal against problems that others have reported or documented. It generates this page from the JSON
-                file next to it, which has the details of each run. See also [the notes on these results](../inside/performance.md#reproduced-bugs),
-                and [our own findings](our-findings.md).
+                file next to it, which has the details of each run. A row and its control may come from different releases of Ordeal;
+                [the notes on these results](../inside/performance.md#reproduced-bugs) say which. See also [our own findings](our-findings.md).
 
                 ## With chosen faults
 
