@@ -67,21 +67,18 @@ public record PairResult(
                 varying);
     }
 
-    /// The same with the anomalies of another comparison, whose keys then no longer count as matched. Its notes, and the anomalies that
-    /// `accept` hides in it, are added.
+    boolean hasAnomalyOn(String key) {
+        return anomalies.stream().anyMatch(anomaly -> anomaly.keys().contains(key));
+    }
+
+    /// Adds the anomalies of another comparison, whose keys then no longer count as matched, its notes, and what `accept` hides in it.
     PairResult withAnomaliesOf(PairResult other, UnaryOperator<Anomaly> reworded) {
-        List<Anomaly> found = other.anomalies.stream().map(reworded).toList();
-        List<String> clean =
-                matched.stream()
-                        .filter(key ->
-                                found.stream().noneMatch(anomaly -> anomaly.keys().contains(key)))
-                        .toList();
         return new PairResult(
                 pair,
                 keys,
-                clean,
+                matched.stream().filter(key -> !other.hasAnomalyOn(key)).toList(),
                 missed,
-                found,
+                Stream.concat(anomalies.stream(), other.anomalies.stream().map(reworded)).toList(),
                 doubt,
                 noise,
                 late,

@@ -93,23 +93,28 @@ public final class SerialHistory {
                                         : List.of())
                         .judge(tested);
         return WholeFlows.of(pair, tested.getFirst(), references)
-                .filter(flows ->
-                        result.anomalies().isEmpty() && WholeFlows.areUnchecked(pair, learned))
+                .filter(flows -> WholeFlows.areUnchecked(pair, learned))
                 .map(flows ->
                         result.withAnomaliesOf(
-                                beyondLimit(pair, flows, tested, alsoIgnored),
+                                beyondLimit(pair, flows, tested, alsoIgnored, result),
                                 anomaly -> flows.explained(anomaly, pair)))
                 .orElse(result);
     }
 
+    /// Judges the tests in which both requests succeeded, unless the serial orders of the two steps have already shown an anomaly in them.
     private PairResult beyondLimit(
-            Pair pair, WholeFlows flows, List<KeyHistory> tested, List<String> alsoIgnored) {
+            Pair pair,
+            WholeFlows flows,
+            List<KeyHistory> tested,
+            List<String> alsoIgnored,
+            PairResult ofSteps) {
         References whole = learned(pair, referencesOf(pair, flows), tested, alsoIgnored);
         Controls controls = new Controls(pair, whole, flows.controls(), List.of());
         return new PairJudge(check, pair, whole, controls, List.of())
                 .judge(
                         tested.stream()
                                 .filter(test -> test.first().isDone() && test.second().isDone())
+                                .filter(test -> !ofSteps.hasAnomalyOn(test.key()))
                                 .toList());
     }
 

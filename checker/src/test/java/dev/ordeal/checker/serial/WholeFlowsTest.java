@@ -123,6 +123,18 @@ final class WholeFlowsTest {
     }
 
     @Test
+    void anAnomalyAtAnotherHoldDoesNotHideIt() {
+        begin("a1 b1");
+        send("a2", () -> send("b2", () -> {}));
+        sold = 1;
+        log.end(Purpose.RACE, true, this::read);
+
+        assertThat(race(Map.of()).anomalies())
+                .map(Anomaly::kind)
+                .containsExactly(Anomaly.Kind.LOST_UPDATE, Anomaly.Kind.BOTH_ACCEPTED);
+    }
+
+    @Test
     void aLimitThatDoesNotStopTheOtherUserAccusesNobody() {
         stock = 2;
 
