@@ -64,6 +64,9 @@ final class Assumptions {
             return finding(List.of("there is no operation in the history"));
         }
         List<String> reasons = new ArrayList<>(missingFaults());
+        if (reasons.isEmpty() && VersionChange.isUnfinished(history)) {
+            reasons.add("the upgrade was not completed");
+        }
         reasons.addAll(missingOperations());
         if (!reasons.isEmpty() && load.filter(LoadEnded::wasInterrupted).isPresent()) {
             return finding(

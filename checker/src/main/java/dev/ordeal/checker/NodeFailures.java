@@ -40,10 +40,10 @@ final class NodeFailures {
                 excused++;
                 continue;
             }
-            String rule = failed.hasEnded() ? ENDED : REPORTED;
+            String rule = ruleOf(failed);
             rules.add(rule);
             String sentence = Invariants.timed(failed.sentence(), failed.timeNanos());
-            if (!failed.hasEnded() && failed.site() != null) {
+            if (rule.equals(REPORTED) && failed.site() != null) {
                 sentence += "; if that line is harmless, pass a part of it to --allow";
             }
             String node = failed.node();
@@ -63,6 +63,13 @@ final class NodeFailures {
         String valid = none + (excused == 0 ? "" : others) + routineExits(history);
         List<String> open = unchecked.stream().limit(MAX_UNCHECKED).toList();
         return Finding.of(NAME, failures, open, valid, broken, figures);
+    }
+
+    private static String ruleOf(NodeFailed failed) {
+        if (failed.isOfDeployment()) {
+            return "a deployment failed";
+        }
+        return failed.hasEnded() ? ENDED : REPORTED;
     }
 
     /// Whether this check has found only failures after which the nodes kept running.

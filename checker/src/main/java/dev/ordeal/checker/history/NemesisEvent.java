@@ -180,6 +180,7 @@ public sealed interface NemesisEvent {
             @Nullable FailureSite site)
             implements NemesisEvent {
         private static final String ASSERTION = "broken assertion: ";
+        private static final String NOT_DEPLOYED = "the deployment failed: ";
         private static final String UNCHECKED = "not checked";
 
         /// The excuse for an exit that a container's restart policy is there for.
@@ -220,6 +221,25 @@ public sealed interface NemesisEvent {
             return new NodeFailed(timeNanos, node, "", why, List.of(), UNCHECKED);
         }
 
+        /// In an upgrade, a node does not start on the existing data, or a job fails.
+        @Internal
+        public static NodeFailed notDeployed(
+                long timeNanos, String node, String service, String why) {
+            return new NodeFailed(
+                    timeNanos,
+                    node,
+                    "",
+                    NOT_DEPLOYED + why,
+                    List.of(),
+                    "",
+                    new FailureSite(service, "failed deployment", "", ""));
+        }
+
+        @Internal
+        public boolean isOfDeployment() {
+            return reason.startsWith(NOT_DEPLOYED);
+        }
+
         public boolean isUnchecked() {
             return excuse.equals(UNCHECKED);
         }
@@ -239,6 +259,9 @@ public sealed interface NemesisEvent {
 
         /// `n1 ended by itself: exit code 2, panic: …`.
         public String sentence() {
+            if (isOfDeployment()) {
+                return reason;
+            }
             if (isUnchecked() || (reason.startsWith(ASSERTION) && !hasEnded())) {
                 return node + ": " + reason + (log.isEmpty() ? "" : " " + log.getFirst());
             }

@@ -27,6 +27,9 @@ final class StateReader {
     /// The names of members that at least two episodes have. Any other name is taken for an id.
     private final Set<String> sharedNames = new HashSet<>();
 
+    /// By the name of a member, the first key that had it.
+    private final Map<String, String> firstKeys = new HashMap<>();
+
     /// The keys for which the names in a part that mentions no key have been collected. After two, all of them are shared.
     private final IdentityHashMap<JsonNode, Set<String>> collectedFor = new IdentityHashMap<>();
 
@@ -45,15 +48,16 @@ final class StateReader {
         this.allKeys = allKeys;
         this.ignored = ignored;
         this.trees = trees;
-        Map<String, String> firstKeys = new HashMap<>();
-        for (KeyHistory episode : episodes) {
-            for (KeyHistory.Reads round : episode.rounds()) {
-                round.results().values().forEach(json -> addNames(json, episode.key(), firstKeys));
-            }
-        }
+        episodes.forEach(
+                episode -> episode.rounds().forEach(round -> learnNames(episode.key(), round)));
     }
 
-    private void addNames(JsonNode json, String key, Map<String, String> firstKeys) {
+    /// Call it for all reads before the first one is [read][#read].
+    void learnNames(String key, KeyHistory.Reads round) {
+        round.results().values().forEach(json -> addNames(json, key));
+    }
+
+    private void addNames(JsonNode json, String key) {
         if (!trees.namesKey(json)) {
             Set<String> keys = collectedFor.computeIfAbsent(json, first -> new HashSet<>());
             if (keys.size() == 2 || !keys.add(key)) {
@@ -65,10 +69,10 @@ final class StateReader {
             if (!firstKeys.computeIfAbsent(common, first -> key).equals(key)) {
                 sharedNames.add(common);
             }
-            addNames(member.getValue(), key, firstKeys);
+            addNames(member.getValue(), key);
         }
         if (json.isArray()) {
-            ownElements(json, key).forEach(element -> addNames(element, key, firstKeys));
+            ownElements(json, key).forEach(element -> addNames(element, key));
         }
     }
 
