@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -38,10 +39,8 @@ final class ChecksSection {
         this.file = file;
         this.load = load;
         serial = SerialSection.read(file, load, outside.routes()).orElse(null);
-        if (serial != null) {
-            routes.forEach(route ->
-                    stubReads.put(SerialCheck.readOfStub(route), new StubRead(route, false)));
-        }
+        routes.forEach(
+                route -> stubReads.put(SerialCheck.readOfStub(route), new StubRead(route, false)));
         file.section("checks")
                 .ifPresent(checks -> {
                     for (String name : checks.keys()) {
@@ -130,5 +129,9 @@ final class ChecksSection {
                         !programs.isEmpty(),
                         lastOnlyRead,
                         workload.equals(OwnLoad.OPERATIONS) ? serial : null));
+    }
+
+    Optional<SerialCheck> comparison(OutsideServices outside) {
+        return SerialSection.forUpgrades(file, load, outside.routes(), serial);
     }
 }

@@ -175,6 +175,11 @@ class ImageSystem extends YamlSystem implements FromImages {
     }
 
     @Override
+    public List<Path> archives() {
+        return composed.section.images();
+    }
+
+    @Override
     public Map<String, String> variables() {
         return composed.file.variables();
     }

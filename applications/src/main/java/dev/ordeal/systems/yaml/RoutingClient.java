@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.serial.RowsRead;
+import dev.ordeal.checker.serial.VersionCheck;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
@@ -16,6 +17,7 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.operations.Database;
 import dev.ordeal.systems.operations.DescribedClient;
 import dev.ordeal.systems.operations.Sessions;
+import dev.ordeal.systems.rows.RowCounts;
 import dev.ordeal.systems.rows.RowReader;
 import java.io.IOException;
 import java.time.Duration;
@@ -116,12 +118,14 @@ final class RoutingClient implements ReportingClient {
                             : description.outside.requests(read.route());
             return Completion.saw(new ObjectMapper().convertValue(rows, List.class));
         }
-        if (operation.f().equals(RowsRead.OPERATION) && description.database != null) {
+        boolean counts = operation.f().equals(VersionCheck.COUNT_ROWS);
+        if ((counts || operation.f().equals(RowsRead.OPERATION)) && description.database != null) {
             Database database = description.database.seenFrom(node, description);
-            return rows.read(
-                    () -> database.connect(node.address(TestedSystem.CLIENT)),
-                    database.driver(),
-                    timeout);
+            RowReader.Connector connector =
+                    () -> database.connect(node.address(TestedSystem.CLIENT));
+            return counts
+                    ? RowCounts.read(connector, database.driver(), timeout)
+                    : rows.read(connector, database.driver(), timeout);
         }
         Tests tests = description.load.tests;
         if (tests != null && tests.isCommand(operation.f())) {

@@ -76,18 +76,36 @@ final class SerialSection {
         SerialSection serial = new SerialSection(description.operations, load, routes);
         exceptions.ifPresent(section -> serial.readRows(section, file.has("database")));
         exceptions.ifPresent(serial::readExceptions);
-        return Optional.of(
-                new SerialCheck(
-                        serial.requests,
-                        names(load.first()),
-                        names(load.last()),
-                        serial.stubs,
-                        description.operations.needsSessions(),
-                        !description.operations.sessionRules().logins().isEmpty(),
-                        !file.has("settle"),
-                        serial.ignored,
-                        serial.accepted,
-                        serial.rows));
+        return Optional.of(serial.toCheck(file));
+    }
+
+    /// What an upgrade compares: all requests, and the rows of any database. It takes only the ignored fields from `serial`.
+    static Optional<SerialCheck> forUpgrades(
+            Section file,
+            LoadDescription description,
+            List<StubRoute> routes,
+            @Nullable SerialCheck configured) {
+        return Optional.ofNullable(description.ownLoads.get(OwnLoad.OPERATIONS))
+                .map(load -> {
+                    SerialSection all = new SerialSection(description.operations, load, routes);
+                    all.ignored = configured == null ? List.of() : configured.ignored();
+                    all.rows = file.has("database") ? new SerialCheck.Rows(List.of()) : null;
+                    return all.toCheck(file);
+                });
+    }
+
+    private SerialCheck toCheck(Section file) {
+        return new SerialCheck(
+                requests,
+                names(load.first()),
+                names(load.last()),
+                stubs,
+                operations.needsSessions(),
+                !operations.sessionRules().logins().isEmpty(),
+                !file.has("settle"),
+                ignored,
+                accepted,
+                rows);
     }
 
     private static List<String> names(List<OwnLoad.Kind> kinds) {

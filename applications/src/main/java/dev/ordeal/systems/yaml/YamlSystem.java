@@ -433,6 +433,11 @@ class YamlSystem extends DescribedSystem
     }
 
     @Override
+    public Optional<SerialCheck> comparison() {
+        return description.checks.comparison(description.outside);
+    }
+
+    @Override
     public int maxTimeouts() {
         return sessions == null
                 ? 1

@@ -136,6 +136,12 @@ public interface Cluster extends AutoCloseable {
     /// [#heal(Injection)], unless another injection affects the same nodes). A probe without a result counts as unexpected.
     CompletableFuture<ProbeResult> probe(Injection injection, boolean expectEffect);
 
+    /// Empty unless its nodes begin with an old version.
+    @Internal
+    default Optional<Deployer> deployer() {
+        return Optional.empty();
+    }
+
     /// Ends disturbances without an injection. Raft promises progress only if messages arrive well within an election time-out (§5.6).
     default void calm() {}
 
@@ -154,6 +160,7 @@ public interface Cluster extends AutoCloseable {
     }
 
     /// The nodes that never start again because their disks were damaged, as they must. At most a minority of a correct system.
+    /// In an upgrade, also those that the installed version does not have.
     default Set<NodeId> lost() {
         return Set.of();
     }

@@ -1,9 +1,21 @@
 package dev.ordeal.nemesis.cluster;
 
+import dev.ordeal.nemesis.NodeId;
 import java.io.IOException;
 
 /// Reports a broken environment: Docker is down, a port is in use. The message is one line for the user, and says what to do.
-public final class ClusterException extends RuntimeException {
+public sealed class ClusterException extends RuntimeException
+        permits ClusterException.ProgramFailed, OldVersionException {
+    /// The program of a node was started and does not serve, or that of a job has failed. In an upgrade, that is a finding.
+    public static final class ProgramFailed extends ClusterException {
+        public final String machine;
+
+        public ProgramFailed(NodeId machine, String message) {
+            super(message);
+            this.machine = machine.name();
+        }
+    }
+
     /// Begins each line of details after the sentence of a message, such as quoted logs. Other line breaks are printed as spaces.
     public static final String DETAIL = "\n  | ";
 

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The specification of a cluster.
 ///
@@ -21,6 +23,7 @@ import java.util.function.Consumer;
 /// @param notes receives sentences for the user, such as what the cluster found left over from an earlier run; called on any thread
 /// @param diskKind of simulated Linux machines; other clusters ignore it
 /// @param failures texts of lines that are failures in this run, beside those of the system
+/// @param versions null unless the nodes are upgraded; `system` is then the new version, which also has the clients
 public record ClusterSpec(
         int nodes,
         Path directory,
@@ -32,7 +35,8 @@ public record ClusterSpec(
         List<String> allowed,
         Consumer<String> notes,
         DiskKind diskKind,
-        List<String> failures) {
+        List<String> failures,
+        @Nullable NodeVersions versions) {
     public static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     /// The greatest number of numbered nodes.
@@ -71,7 +75,8 @@ public record ClusterSpec(
                 allowed,
                 notes,
                 diskKind,
-                List.of());
+                List.of(),
+                null);
     }
 
     /// A specification with lenient disks.
@@ -119,7 +124,8 @@ public record ClusterSpec(
                 allowed,
                 notes,
                 diskKind,
-                failures);
+                failures,
+                versions);
     }
 
     public ClusterSpec withDisks() {
@@ -134,7 +140,8 @@ public record ClusterSpec(
                 allowed,
                 notes,
                 diskKind,
-                failures);
+                failures,
+                versions);
     }
 
     public ClusterSpec withDiskKind(DiskKind kind) {
@@ -149,13 +156,14 @@ public record ClusterSpec(
                 allowed,
                 notes,
                 kind,
-                failures);
+                failures,
+                versions);
     }
 
     public ClusterSpec withStartTimeout(Duration timeout) {
         return new ClusterSpec(
                 nodes, directory, system, seed, clocks, disks, timeout, allowed, notes, diskKind,
-                failures);
+                failures, versions);
     }
 
     public ClusterSpec allowing(List<String> texts) {
@@ -170,7 +178,8 @@ public record ClusterSpec(
                 texts,
                 notes,
                 diskKind,
-                failures);
+                failures,
+                versions);
     }
 
     public ClusterSpec failingOn(List<String> texts) {
@@ -185,7 +194,8 @@ public record ClusterSpec(
                 allowed,
                 notes,
                 diskKind,
-                texts);
+                texts,
+                versions);
     }
 
     public ClusterSpec withNotes(Consumer<String> reader) {
@@ -200,11 +210,55 @@ public record ClusterSpec(
                 allowed,
                 reader,
                 diskKind,
-                failures);
+                failures,
+                versions);
+    }
+
+    public ClusterSpec upgrading(NodeVersions both) {
+        return with(system, both)
+                .failingOn(
+                        Stream.concat(failures.stream(), Stream.of(NodeVersions.UNFIT_JOB))
+                                .toList());
+    }
+
+    /// The specification with only the version on which the nodes first start.
+    public ClusterSpec atStart() {
+        return versions == null ? this : with(versions.systemOf(NodeVersions.Version.OLD), null);
+    }
+
+    private ClusterSpec with(TestedSystem other, @Nullable NodeVersions both) {
+        return new ClusterSpec(
+                nodes,
+                directory,
+                other,
+                seed,
+                clocks,
+                disks,
+                startTimeout,
+                allowed,
+                notes,
+                diskKind,
+                failures,
+                both);
+    }
+
+    /// The version of the system that starts, awaits and stops this node at the moment.
+    public TestedSystem systemOf(NodeId node) {
+        return versions == null ? system : versions.systemOf(node);
+    }
+
+    /// Each version of the system, the new one last.
+    public List<TestedSystem> systems() {
+        return versions == null ? List.of(system) : List.of(versions.old(), system);
+    }
+
+    /// Whether only the other version has this node.
+    boolean isAbsent(NodeId node) {
+        return versions != null && versions.isAbsent(node);
     }
 
     public Services services() {
-        return system.services(nodes);
+        return versions == null ? system.services(nodes) : versions.services();
     }
 
     public List<NodeId> ids() {

@@ -24,6 +24,9 @@ public interface ContainerHost {
     /// @throws ClusterException if it fails
     void runOnce(FromImages.Job job);
 
+    /// The same in a new container of this version, whether or not it has run before.
+    void runAgain(FromImages version, FromImages.Job job);
+
     /// Runs a hook in a node, and adds its output to the node's log.
     Shell.Exit run(NodeId node, Lifecycle.Hook hook) throws IOException;
 

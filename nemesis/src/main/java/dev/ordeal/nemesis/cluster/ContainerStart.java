@@ -119,7 +119,7 @@ final class ContainerStart {
         FromImages.Job job = jobs.get(machine);
         if (job == null) {
             lives.startFirst(machine);
-            runHooks(machine, lifecycle.postStart());
+            runHooks(host, machine, lifecycle.postStart());
             awaitReady(machine, /* untilStable= */ false);
         } else {
             progressOf(machine).started.countDown();
@@ -133,7 +133,8 @@ final class ContainerStart {
         return machine;
     }
 
-    private void runHooks(NodeId node, List<Lifecycle.Hook> hooks) throws InterruptedException {
+    static void runHooks(NodeHost host, NodeId node, List<Lifecycle.Hook> hooks)
+            throws InterruptedException {
         for (Lifecycle.Hook hook : hooks) {
             Thread.sleep(HOOK_DELAY);
             String name = "the post_start hook of " + node;

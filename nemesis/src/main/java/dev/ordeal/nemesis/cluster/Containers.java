@@ -38,7 +38,7 @@ final class Containers {
 
     /// Needs the images, which may be missing until the cluster starts.
     void prepare(NodeId node) {
-        if (spec.system() instanceof FromImages system && host.containers().isPresent()) {
+        if (spec.systemOf(node) instanceof FromImages system && host.containers().isPresent()) {
             system.lifecycle(node)
                     .ifPresent(lifecycle -> {
                         RestartState restart = new RestartState(lifecycle.restart());
@@ -147,7 +147,7 @@ final class Containers {
         return judged;
     }
 
-    private static NodeFailed with(NodeFailed exit, String reason, String excuse) {
+    static NodeFailed with(NodeFailed exit, String reason, String excuse) {
         return new NodeFailed(
                 exit.timeNanos(),
                 exit.node(),

@@ -110,7 +110,7 @@ final class FaultsInForce {
         this.administrator = new Administrator(scheduler, random.split(), new Members(), TIMEOUTS);
         this.chores = new Chores(Explorable.of(spec.system()), host, workers);
         this.outages = new Outages(CallsOutside.of(spec.system()));
-        this.stops = new NodeStops(spec.system(), host, workers, lives);
+        this.stops = new NodeStops(spec, host, workers, lives);
         this.repeats = new Repeats(scheduler, random.split());
     }
 

@@ -135,6 +135,7 @@ public final class LiveCluster implements Cluster {
     public List<NodeId> targets() {
         return nodes.stream()
                 .filter(node -> !containers.is(node, RestartState.Status.COMPLETED))
+                .filter(node -> spec.versions() == null || spec.versions().isInBoth(node))
                 .toList();
     }
 
@@ -155,7 +156,8 @@ public final class LiveCluster implements Cluster {
 
     @Override
     public CompletableFuture<Void> start() {
-        List<NodeId> first = nodes();
+        List<NodeId> all = nodes();
+        List<NodeId> first = all.stream().filter(node -> !spec.isAbsent(node)).toList();
         // A trigger or a restart policy in the first start needs the thread of changes.
         Function<Workers.Task, CompletableFuture<Void>> thread =
                 isExact || spec.system() instanceof FromImages ? workers::await : workers::change;
@@ -170,17 +172,19 @@ public final class LiveCluster implements Cluster {
                                 if (why.isPresent()) {
                                     throw new ClusterException(why.get());
                                 }
-                                download(spec.system());
+                                spec.systems().forEach(LiveCluster::download);
                             }
                             disks.removeOrphans();
                             if (hasDisks()) {
                                 disks.open();
                             }
                             host.prepare();
-                            if (spec.system() instanceof RunsCommands system) {
-                                system.runCommandsIn(host);
+                            for (TestedSystem version : spec.systems()) {
+                                if (version instanceof RunsCommands system) {
+                                    system.runCommandsIn(host);
+                                }
                             }
-                            prepare(first);
+                            prepare(all);
                             first.stream()
                                     .filter(node -> host.life(node) == Life.RUNNING)
                                     .forEach(node -> watch.of(node).started());
@@ -194,8 +198,9 @@ public final class LiveCluster implements Cluster {
     }
 
     private void startNodes(List<NodeId> first) throws InterruptedException {
-        if (spec.system() instanceof FromImages system && !containers.isEmpty()) {
-            ContainerStart start = new ContainerStart(spec, system, host, lives, containers);
+        if (spec.atStart().system() instanceof FromImages system && !containers.isEmpty()) {
+            ContainerStart start =
+                    new ContainerStart(spec.atStart(), system, host, lives, containers);
             containerStart = start;
             start.run();
             if (system.testTemplates().isPresent()) {
@@ -213,7 +218,9 @@ public final class LiveCluster implements Cluster {
     private @Nullable Void failWithExplanation(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         throw new CompletionException(
-                cause instanceof ClusterException && containerStart != null
+                cause instanceof ClusterException
+                                && !(cause instanceof OldVersionException)
+                                && !explainStart().isEmpty()
                         ? new ClusterException(cause.getMessage() + explainStart(), cause)
                         : cause);
     }
@@ -221,7 +228,10 @@ public final class LiveCluster implements Cluster {
     @Override
     public String explainStart() {
         ContainerStart start = containerStart;
-        return start == null ? "" : start.explanation();
+        return (start == null ? "" : start.explanation())
+                + (spec.versions() == null
+                        ? ""
+                        : ClusterException.DETAIL + "The nodes had the old version.");
     }
 
     /// Downloads the program of a system, if it is missing.
@@ -260,7 +270,7 @@ public final class LiveCluster implements Cluster {
     private Set<NodeId> after(NodeId node) {
         return spec.system() instanceof Attached
                 ? Set.of()
-                : spec.system().launch(host.inside(node)).after();
+                : spec.systemOf(node).launch(host.inside(node)).after();
     }
 
     /// Lets the system prepare itself, repeatedly, because there may be no leader yet.
@@ -379,7 +389,13 @@ public final class LiveCluster implements Cluster {
                     asked,
                     node -> {
                         try {
-                            status.put(node, leadership.status(host.outside(node), STATUS_WAIT));
+                            if (!spec.isAbsent(node)) {
+                                Leadership installed =
+                                        spec.systemOf(node) instanceof Leadership own
+                                                ? own
+                                                : leadership;
+                                status.put(node, installed.status(host.outside(node), STATUS_WAIT));
+                            }
                         } catch (IOException e) {
                             // It does not answer.
                         }
@@ -402,6 +418,10 @@ public final class LiveCluster implements Cluster {
     }
 
     private void failed(NodeFailed failure) {
+        if (spec.versions() != null && spec.versions().isNewJobAtOldNode(failure)) {
+            report(Containers.with(failure, failure.reason(), "it had the old version"));
+            return;
+        }
         if (!failure.hasEnded() || containers.isEmpty()) {
             report(failure);
             return;
@@ -629,7 +649,15 @@ public final class LiveCluster implements Cluster {
 
     @Override
     public Set<NodeId> lost() {
-        return damage.lost();
+        Set<NodeId> lost = new TreeSet<>(damage.lost());
+        nodes.stream().filter(spec::isAbsent).forEach(lost::add);
+        return lost;
+    }
+
+    @Override
+    public Optional<Deployer> deployer() {
+        return Optional.ofNullable(spec.versions())
+                .map(both -> new Deployer(spec, host, workers, lives, containers));
     }
 
     @Override

@@ -35,6 +35,14 @@ public interface NodeHost extends Shells, AutoCloseable {
     /// Starts a dead node with its data, and does not wait until it is ready. Links that must be cut are cut from the start.
     void start(NodeId node);
 
+    /// Gives a dead node the program of [its version][ClusterSpec#systemOf], which has changed. It keeps its data and its addresses.
+    default void replace(NodeId node) {}
+
+    /// Whether the two versions of an upgrade have different images, if all nodes of a version share one.
+    default boolean haveDifferentImages() {
+        return false;
+    }
+
     /// Whether something else has started the node again since it was started or this was last asked. Called after [#life(NodeId)].
     default boolean cameBack(NodeId node) {
         return false;

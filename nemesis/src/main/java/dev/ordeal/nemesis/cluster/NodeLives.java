@@ -157,6 +157,7 @@ final class NodeLives {
             starting.remove(node);
         }
         if (starting.containsKey(node)
+                || spec.isAbsent(node)
                 || damage.lost().contains(node)
                 || containers.is(node, RestartState.Status.COMPLETED)) {
             return Optional.empty();
@@ -320,7 +321,8 @@ final class NodeLives {
             } else if (patience == null) {
                 patience = patience(List.of(node));
             } else if (!containers.hasTimeLeft(node) && patience.isOver(System.nanoTime())) {
-                throw new ClusterException(
+                throw new ClusterException.ProgramFailed(
+                        node,
                         "%s %s %s s after it was started: %s; %s"
                                 .formatted(
                                         node,
@@ -354,7 +356,8 @@ final class NodeLives {
         } else if (!disks.isUnwritable(node)
                 && !served.contains(node)
                 && !interrupted.contains(node)) {
-            throw new ClusterException(node + " ended while starting: " + lastWords);
+            throw new ClusterException.ProgramFailed(
+                    node, node + " ended while starting: " + lastWords);
         }
     }
 
@@ -373,7 +376,7 @@ final class NodeLives {
 
     /// Ends a node in this way, unless it is lost already. The next change starts it, if it shall run.
     void end(NodeId node, Consumer<NodeId> how) {
-        if (driven.containsKey(node) && !damage.lost().contains(node)) {
+        if (driven.containsKey(node) && !spec.isAbsent(node) && !damage.lost().contains(node)) {
             expectEnd(node);
             how.accept(node);
             driven.put(node, Life.DEAD);
@@ -429,11 +432,17 @@ final class NodeLives {
 
     private Optional<String> whyNoAnswer(NodeId node) {
         try {
-            return spec.system().ready(host.outside(node), Duration.ofSeconds(1))
+            return spec.systemOf(node).ready(host.outside(node), Duration.ofSeconds(1))
                     ? Optional.empty()
                     : Optional.of("it does not answer");
         } catch (IOException e) {
             return Optional.of(Objects.requireNonNullElse(e.getMessage(), "it does not answer"));
         }
+    }
+
+    /// Ends a node whose version changes. The next change starts it, even if it has never run.
+    void retire(NodeId node) {
+        kill(node);
+        driven.put(node, Life.DEAD);
     }
 }

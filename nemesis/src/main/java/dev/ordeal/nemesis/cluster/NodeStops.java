@@ -20,14 +20,14 @@ import java.util.stream.Collectors;
 final class NodeStops {
     private static final long MAX_POLL_NANOS = 1_000_000_000L;
 
-    private final TestedSystem system;
+    private final ClusterSpec spec;
     private final NodeHost host;
     private final Workers workers;
     private final NodeLives lives;
     private final Map<Injection.Stopped, CompletableFuture<ProbeResult>> outcomes = new HashMap<>();
 
-    NodeStops(TestedSystem system, NodeHost host, Workers workers, NodeLives lives) {
-        this.system = system;
+    NodeStops(ClusterSpec spec, NodeHost host, Workers workers, NodeLives lives) {
+        this.spec = spec;
         this.host = host;
         this.workers = workers;
         this.lives = lives;
@@ -79,6 +79,7 @@ final class NodeStops {
 
     private String awaitExit(NodeId node) throws IOException, InterruptedException {
         long began = System.nanoTime();
+        TestedSystem system = spec.systemOf(node);
         if (system instanceof Attached attached) {
             attached.stop(node);
             return "%s was stopped in %s: %s"

@@ -527,7 +527,7 @@ final class NodeWatch implements AutoCloseable {
                     withRemarks(reason),
                     NodeLog.around(life, reason),
                     excuse,
-                    site.in(spec.system().services(spec.nodes()).of(node).name()));
+                    site.in(spec.services().of(node).name()));
         }
     }
 }

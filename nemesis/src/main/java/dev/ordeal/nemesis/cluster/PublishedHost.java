@@ -96,7 +96,7 @@ public abstract class PublishedHost<T> implements NodeHost {
     /// How to start a node, whose files are written.
     protected final Launch launch(NodeId node) {
         Placement inside = inside(node);
-        Launch launch = Assertions.asking(spec.system().launch(inside), inside);
+        Launch launch = Assertions.asking(spec.systemOf(node).launch(inside), inside);
         writeFiles(node, launch);
         companions.put(node, launch.companions());
         return launch;

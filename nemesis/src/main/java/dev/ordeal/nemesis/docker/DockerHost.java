@@ -30,6 +30,7 @@ import dev.ordeal.nemesis.cluster.FakeTime;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.NodeDisks;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
+import dev.ordeal.nemesis.cluster.OldVersionException;
 import dev.ordeal.nemesis.cluster.PublishedHost;
 import dev.ordeal.nemesis.cluster.Watchdog;
 import dev.ordeal.nemesis.fault.Control;
@@ -40,6 +41,7 @@ import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Shell;
+import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
 import dev.ordeal.nemesis.system.WallClocks;
 import java.io.ByteArrayInputStream;
@@ -59,6 +61,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -100,6 +103,12 @@ final class DockerHost extends PublishedHost<String> {
     /// The nodes' addresses on the network of peers.
     private final Map<NodeId, String> addresses = new ConcurrentSkipListMap<>();
 
+    /// One for each version of the system.
+    private final Map<TestedSystem, NodeImage> images = new ConcurrentHashMap<>();
+
+    /// The nodes that get a new container at their next start.
+    private final Set<NodeId> outdated = ConcurrentHashMap.newKeySet();
+
     private @Nullable DockerClient engine;
     private @Nullable Watchdog watchdog;
     private @Nullable String clientContainer;
@@ -108,10 +117,9 @@ final class DockerHost extends PublishedHost<String> {
     private volatile boolean usesFakeTime;
     private volatile boolean closed;
 
-    /// The resources that exist after the preparation: an image, the helper, and the ids of two networks.
+    /// The resources that exist after the preparation: the helper, and the ids of two networks.
     private record Site(
             DockerClient docker,
-            NodeImage image,
             HelperProgram helper,
             String peers,
             String subnet,
@@ -127,7 +135,7 @@ final class DockerHost extends PublishedHost<String> {
     @Override
     public void prepare() {
         // Before the engine is asked for anything, which may take a minute.
-        if (!(spec.system() instanceof ContainerImage container)) {
+        if (!(spec.system() instanceof ContainerImage)) {
             throw new ClusterException(
                     spec.system().name() + " has no container image: use --cluster process");
         }
@@ -138,11 +146,7 @@ final class DockerHost extends PublishedHost<String> {
             String runs = left == 1 ? "run" : "runs";
             spec.notes().accept("removed the containers of " + left + " earlier, killed " + runs);
         }
-        NodeImage image =
-                container
-                        .imageName()
-                        .map(name -> NodeImage.named(name, docker, spec.notes()))
-                        .orElseGet(() -> NodeImage.of(container.imageFolder(), docker));
+        spec.systems().forEach(version -> images.put(version, buildOrPull(version, docker)));
         watchdog = Watchdog.start(LabelledResources.class, belongings.run());
         ContainerEngine helpers = ContainerEngine.of(docker);
         HelperProgram helper =
@@ -158,7 +162,33 @@ final class DockerHost extends PublishedHost<String> {
         Map<String, String> isolated =
                 Map.of(option + "icc", "false", option + "ip_masquerade", "false");
         String clients = network(docker, command -> command.withOptions(isolated));
-        site = peers(docker, image, helper, clients);
+        site = peers(docker, helper, clients);
+    }
+
+    private NodeImage buildOrPull(TestedSystem version, DockerClient docker) {
+        ContainerImage container = (ContainerImage) version;
+        try {
+            return container
+                    .imageName()
+                    .map(name -> NodeImage.named(name, docker, spec.notes()))
+                    .orElseGet(() -> NodeImage.of(container.imageFolder(), docker));
+        } catch (ClusterException e) {
+            throw version.equals(spec.system()) ? e : new OldVersionException(e);
+        }
+    }
+
+    private NodeImage imageOf(TestedSystem version) {
+        return Objects.requireNonNull(images.get(version));
+    }
+
+    @Override
+    public boolean haveDifferentImages() {
+        return Set.copyOf(images.values()).size() > 1;
+    }
+
+    @Override
+    public void replace(NodeId node) {
+        outdated.add(node);
     }
 
     private ContainerFaults faults() {
@@ -196,14 +226,14 @@ final class DockerHost extends PublishedHost<String> {
     }
 
     /// Makes the network of peers, with a subnet that no other one has.
-    private Site peers(DockerClient docker, NodeImage image, HelperProgram helper, String clients) {
+    private Site peers(DockerClient docker, HelperProgram helper, String clients) {
         for (int attempt = 1; ; attempt++) {
             String subnet = SUBNETS + ThreadLocalRandom.current().nextInt(256) + ".";
             Ipam ipam = new Ipam().withConfig(new Ipam.Config().withSubnet(subnet + "0/24"));
             try {
                 String peers =
                         network(docker, command -> command.withInternal(true).withIpam(ipam));
-                return new Site(docker, image, helper, peers, subnet, clients);
+                return new Site(docker, helper, peers, subnet, clients);
             } catch (DockerException e) {
                 if (!oneLine(e).contains("overlap") || attempt == SUBNET_ATTEMPTS) {
                     throw new ClusterException(
@@ -247,7 +277,7 @@ final class DockerHost extends PublishedHost<String> {
             ClusterException.attempt("make " + gate, () -> Files.writeString(gate, ""));
         }
         try {
-            if (started.containsKey(node)) {
+            if (!outdated.remove(node) && started.containsKey(node)) {
                 seenThrough(here.docker.startContainerCmd(started(node))::exec);
             } else {
                 seenThrough(() -> firstStart(here, node, launch));
@@ -298,12 +328,13 @@ final class DockerHost extends PublishedHost<String> {
 
     /// Starts a new container on both networks, and returns its id.
     private String firstStart(Site here, NodeId node, Launch launch) {
-        if (here.image.hasOwnUser(here.docker)) {
+        NodeImage image = imageOf(spec.systemOf(node));
+        if (image.hasOwnUser(here.docker)) {
             shareFiles(node);
         }
         launcher.launch(
                 node,
-                here.image.name(),
+                image.name(),
                 command -> configure(command, here, node, launch),
                 container -> {
                     // Before the start, because a node that cannot find its address ends.
@@ -353,7 +384,7 @@ final class DockerHost extends PublishedHost<String> {
                 .withEnv(variables)
                 .withWorkingDir(userDirectory().isPresent() ? INSIDE.toString() : "")
                 .withEntrypoint(HelperProgram.IN_CONTAINER, "init")
-                .withCmd(initArguments(launch, spec.system().gracefulStop(node)));
+                .withCmd(initArguments(launch, spec.systemOf(node).gracefulStop(node)));
     }
 
     private void connectToPeers(Site here, NodeId node, String container) {
@@ -381,9 +412,11 @@ final class DockerHost extends PublishedHost<String> {
     /// What each container has beside its own mounts: the user's directory, and the names of all nodes.
     private HostConfig hostConfig(List<Bind> own) {
         List<Bind> binds = new ArrayList<>(own);
-        userDirectory()
+        spec.systems().stream()
+                .flatMap(version -> ((ContainerImage) version).userDirectory().stream())
                 .map(Path::toString)
-                .ifPresent(path -> binds.add(new Bind(path, new Volume(path), AccessMode.ro)));
+                .distinct()
+                .forEach(path -> binds.add(new Bind(path, new Volume(path), AccessMode.ro)));
         List<String> hosts = new ArrayList<>();
         addresses.forEach((node, ip) -> {
             hosts.add(node + ":" + ip);
@@ -408,7 +441,7 @@ final class DockerHost extends PublishedHost<String> {
             Bind forAssertions = new Bind(nodes.toString(), new Volume(nodes.toString()));
             var create =
                     here.docker
-                            .createContainerCmd(here.image.name())
+                            .createContainerCmd(imageOf(spec.system()).name())
                             .withName(containerName("clients"))
                             .withLabels(belongings.labels())
                             .withHostConfig(

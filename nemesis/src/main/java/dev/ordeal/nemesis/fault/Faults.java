@@ -158,6 +158,9 @@ public final class Faults {
         if (words.getFirst().equals(OutsideFault.KIND)) {
             return OutsideFault.parse(words.subList(1, words.size()));
         }
+        if (words.getFirst().equals(Upgrade.KIND)) {
+            return Upgrade.parse(words.subList(1, words.size()));
+        }
         return ALL.stream()
                 .filter(it ->
                         (words.equals(List.of(it.kind())) && !mustBeNamed(it))
@@ -170,6 +173,10 @@ public final class Faults {
             return variants;
         }
         String kind = variants.getFirst().kind();
+        if (kind.equals(Upgrade.KIND)) {
+            throw new IllegalArgumentException(
+                    "upgrade has the variants rolling, all and rollback, and replaces every service that has changed");
+        }
         if (Service.nodesNamed(name, services.nodes()).isEmpty()) {
             throw new IllegalArgumentException(
                     "\"%s\" is neither a service (%s) nor a variant of %s (%s)"
@@ -203,6 +210,7 @@ public final class Faults {
         List<String> choices = new ArrayList<>(kinds());
         ALL.forEach(fault -> choices.add(fault.kind() + ":" + fault.variant()));
         choices.add(OutsideFault.KIND);
+        choices.add(Upgrade.KIND);
         String guess = Closest.suggestion(typed, choices);
         return guess.isEmpty() ? "" : "." + guess;
     }

@@ -32,9 +32,13 @@ final class ImageFiles {
     private final Map<String, Volumes> containers = new LinkedHashMap<>();
     private final Set<String> sharers = new HashSet<>();
     private final SharedFiles shared;
+    private final VersionedBinds binds;
+    private int recreations;
     private final Map<String, Disk> disks = new TreeMap<>();
 
-    ImageFiles(ClusterSpec spec, LinuxHost host, FromImages system) throws IOException {
+    ImageFiles(ClusterSpec spec, LinuxHost host) throws IOException {
+        FromImages system = (FromImages) spec.atStart().system();
+        binds = new VersionedBinds(spec);
         this.spec = spec;
         this.host = host;
         overlays = new Overlays(host.beside(".overlays"));
@@ -46,7 +50,7 @@ final class ImageFiles {
                 }
                 add(node, system.container(node), dataOf(node));
             }
-            Optional<FromImages.Job> clients = system.clientMachine();
+            Optional<FromImages.Job> clients = ((FromImages) spec.system()).clientMachine();
             if (clients.isPresent()) {
                 add(clients.get().machine(), clients.get().container(), null);
             }
@@ -59,10 +63,10 @@ final class ImageFiles {
     }
 
     private List<NodeId> inOrderOfDependencies() {
-        return spec.ids().stream()
+        return spec.atStart().ids().stream()
                 .sorted(
-                        Comparator.comparingInt(
-                                node -> spec.system().launch(host.inside(node)).after().size()))
+                        Comparator.comparingInt(node ->
+                                spec.systemOf(node).launch(host.inside(node)).after().size()))
                 .toList();
     }
 
@@ -73,7 +77,9 @@ final class ImageFiles {
     private void add(NodeId machine, Container container, @Nullable Path data) throws IOException {
         String name = machine.name();
         if (!containers.containsKey(name)) {
-            containers.put(name, new Volumes(name, container, data, host.beside(name), overlays));
+            containers.put(
+                    name,
+                    new Volumes(name, binds.applyTo(container), data, host.beside(name), overlays));
         }
     }
 
@@ -100,6 +106,17 @@ final class ImageFiles {
         if (disks.put(name, disk) == null && sharers.contains(name)) {
             shared.add(disk);
         }
+        return of(name);
+    }
+
+    /// Replaces the container of a node or a job by one of the version that is being deployed. Only its volumes keep their files.
+    Volumes recreate(NodeId machine, Container container) throws IOException {
+        String name = machine.name();
+        Path data = spec.ids().contains(machine) ? dataOf(machine) : null;
+        Path beside = host.beside(name + "." + ++recreations);
+        containers.put(name, new Volumes(name, binds.applyTo(container), data, beside, overlays));
+        store.mountIn(List.of(of(name)));
+        binds.checkOut(container, of(name));
         return of(name);
     }
 

@@ -38,6 +38,7 @@ final class ImageMachines implements ContainerHost {
     private final ClusterSpec spec;
     private final LinuxHost host;
     private final Map<String, Volumes> volumes = new ConcurrentSkipListMap<>();
+    private final Map<NodeId, FromImages> versions = new ConcurrentSkipListMap<>();
     private @Nullable ImageFiles files;
     private Optional<FromImages.Job> clients = Optional.empty();
 
@@ -51,8 +52,27 @@ final class ImageMachines implements ContainerHost {
         return volumes.get(machine);
     }
 
+    /// The version of the system that a node, a job or the machine of the tests has last got.
+    FromImages versionOf(NodeId machine) {
+        return versions.getOrDefault(machine, (FromImages) spec.system());
+    }
+
+    /// Gives a node a new container, which has its old volumes.
+    void replace(NodeId node) {
+        if (spec.systemOf(node) instanceof FromImages system) {
+            recreate(node, system.container(node));
+            prepare(node);
+        }
+    }
+
+    private void recreate(NodeId machine, Container container) {
+        Volumes unused =
+                Machine.outside(() -> Objects.requireNonNull(files).recreate(machine, container));
+    }
+
     void prepare(NodeId node) {
-        if (spec.system() instanceof FromImages system) {
+        if (spec.systemOf(node) instanceof FromImages system) {
+            versions.put(node, system);
             VirtualHost.simulation()
                     .world
                     .net
@@ -76,7 +96,7 @@ final class ImageMachines implements ContainerHost {
     }
 
     void beforeStart(NodeId node) {
-        if (spec.system() instanceof FromImages system) {
+        if (spec.systemOf(node) instanceof FromImages system) {
             system.jobsBefore(node).forEach(this::runOnce);
             emptyTmpfs(node);
         }
@@ -99,7 +119,7 @@ final class ImageMachines implements ContainerHost {
         ClusterException.Work<Volumes> mounting =
                 () -> {
                     if (files == null) {
-                        files = new ImageFiles(spec, host, (FromImages) spec.system());
+                        files = new ImageFiles(spec, host);
                     }
                     return files.attach(machine, container, disk);
                 };
@@ -123,10 +143,20 @@ final class ImageMachines implements ContainerHost {
     /// Its log is beside the directories of the nodes.
     @Override
     public void runOnce(FromImages.Job job) {
-        NodeId name = job.machine();
-        if (volumes.containsKey(name.name())) {
-            return;
+        if (!volumes.containsKey(job.machine().name())) {
+            runJob((FromImages) spec.atStart().system(), job);
         }
+    }
+
+    @Override
+    public void runAgain(FromImages version, FromImages.Job job) {
+        recreate(job.machine(), job.container());
+        runJob(version, job);
+    }
+
+    private void runJob(FromImages version, FromImages.Job job) {
+        NodeId name = job.machine();
+        versions.put(name, version);
         Path directory = host.beside(name + ".own");
         addVolumes(name, job.container());
         emptyTmpfs(name);
@@ -134,7 +164,7 @@ final class ImageMachines implements ContainerHost {
                 new SimulatedShell(
                         host.entryPointMachine(name, directory), program -> Variables.inImage());
         Shell.Job command = new Shell.Job(job.launch().command(), variablesOf(job), directory);
-        Optional<Lifecycle> lifecycle = ((FromImages) spec.system()).lifecycle(name);
+        Optional<Lifecycle> lifecycle = version.lifecycle(name);
         RestartPolicy policy = lifecycle.map(Lifecycle::restart).orElse(RestartPolicy.NO);
         Duration backOff = Duration.ZERO;
         long deadline = System.nanoTime() + JOB_LIMIT.toNanos();
@@ -158,7 +188,8 @@ final class ImageMachines implements ContainerHost {
                     note("the job " + name + ", which is not required, " + ExitWords.of(exit));
                     return;
                 }
-                throw new ClusterException(name + ", which others wait for, " + ExitWords.of(exit));
+                throw new ClusterException.ProgramFailed(
+                        name, name + ", which others wait for, " + ExitWords.of(exit));
             }
             backOff = RestartPolicy.backOff(backOff, Duration.ofNanos(System.nanoTime() - began));
             try {

@@ -37,7 +37,7 @@ final class JvmHost extends VirtualHost {
     }
 
     JavaCommand command(NodeId node) {
-        return command(node, spec.system().launch(inside(node)));
+        return command(node, spec.systemOf(node).launch(inside(node)));
     }
 
     private JavaCommand command(NodeId node, Launch launch) {

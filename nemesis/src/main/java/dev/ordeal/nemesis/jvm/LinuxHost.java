@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.SelfContained;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Shell;
+import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.virtual.agent.points.JvmEquipment;
 import dev.ordeal.virtual.kernel.process.UsedFiles;
 import dev.ordeal.virtual.world.Equipment;
@@ -70,10 +71,12 @@ final class LinuxHost extends VirtualHost {
 
     @Override
     public SimulatedShell shell(NodeId node) {
-        Launch launch = spec.system().launch(inside(node));
+        Launch launch = spec.systemOf(node).launch(inside(node));
         return new SimulatedShell(
                 linuxMachine(node),
-                program -> installation(Launch.of(program)).variables(launch.environment()));
+                program ->
+                        installation(spec.systemOf(node), Launch.of(program))
+                                .variables(launch.environment()));
     }
 
     @Override
@@ -101,7 +104,7 @@ final class LinuxHost extends VirtualHost {
                         machine,
                         program ->
                                 inImage.isPresent()
-                                        ? installation(Launch.of(program))
+                                        ? installation(spec.system(), Launch.of(program))
                                                 .variables(inImage.get().environment())
                                         : Variables.of(spec.system(), System.getenv(), program));
         return new ClientShell(shell, view(clients), idleCommands);
@@ -119,8 +122,8 @@ final class LinuxHost extends VirtualHost {
     /// The machine for the program of a node or a job, as opposed to commands beside it.
     Machine entryPointMachine(NodeId node, Path directory) {
         Machine machine = linuxMachine(node, directory);
-        return spec.system() instanceof FromImages system
-                ? machine.startsEntryPoint(system.entryPoint(node))
+        return spec.system() instanceof FromImages
+                ? machine.startsEntryPoint(images.versionOf(node).entryPoint(node))
                 : machine;
     }
 
@@ -147,7 +150,7 @@ final class LinuxHost extends VirtualHost {
 
     private ContainerNetwork newNetwork(NodeId machine) {
         return new ContainerNetwork(
-                (FromImages) spec.system(),
+                images.versionOf(machine),
                 machine,
                 name -> {
                     Program running = started.get(machine);
@@ -178,6 +181,12 @@ final class LinuxHost extends VirtualHost {
     }
 
     @Override
+    public void replace(NodeId node) {
+        images.replace(node);
+        networks.computeIfPresent(node, (same, old) -> newNetwork(node));
+    }
+
+    @Override
     public void afterFirstStart() {
         images.syncDisks();
     }
@@ -187,7 +196,7 @@ final class LinuxHost extends VirtualHost {
         images.beforeStart(node);
         startOrder.add(node);
         Machine machine = entryPointMachine(node, directory(node));
-        Installation installation = installation(launch);
+        Installation installation = installation(spec.systemOf(node), launch);
         installation.folders().forEach((view, folder) -> machine.shows(folder, view));
         Map<String, String> variables = installation.variables(launch.environment());
         if (spec.diskKind() == DiskKind.STRICT) {
@@ -248,8 +257,8 @@ final class LinuxHost extends VirtualHost {
     @Override
     public synchronized void close() {
         idleCommands.forEach(idle -> idle.command().kill());
-        if (spec.system() instanceof FromImages system) {
-            stopContainers(system);
+        if (spec.system() instanceof FromImages) {
+            stopContainers();
         }
         super.close();
         notes.addAbout(
@@ -272,10 +281,10 @@ final class LinuxHost extends VirtualHost {
     }
 
     /// As `docker compose stop` does, it stops a service before those that it depends on.
-    private void stopContainers(FromImages system) {
+    private void stopContainers() {
         for (NodeId node : startOrder.reversed()) {
             if (started.get(node) instanceof LinuxNode running) {
-                EntryPoint entryPoint = system.entryPoint(node);
+                EntryPoint entryPoint = images.versionOf(node).entryPoint(node);
                 if (entryPoint.stopsAtEnd()) {
                     running.stop(entryPoint.stop());
                 }
@@ -295,9 +304,9 @@ final class LinuxHost extends VirtualHost {
         Program.append(spec.directory().resolve(LinuxCluster.USED_FILES), String.join("\n", files));
     }
 
-    private Installation installation(Launch launch) {
+    private static Installation installation(TestedSystem system, Launch launch) {
         String classPath = System.getProperty("java.class.path");
         Map<String, String> users = System.getenv();
-        return Machine.outside(() -> Installation.of(spec.system(), launch, classPath, users));
+        return Machine.outside(() -> Installation.of(system, launch, classPath, users));
     }
 }

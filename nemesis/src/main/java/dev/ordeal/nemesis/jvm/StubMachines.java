@@ -56,7 +56,7 @@ final class StubMachines {
     /// Otherwise some requests would go to a mock in the compose file, and checks would miss their effects.
     private void requireFreeNames() {
         if (spec.system() instanceof FromImages system) {
-            for (NodeId node : spec.ids()) {
+            for (NodeId node : spec.system().services(spec.nodes()).nodes()) {
                 for (String alias : system.aliases(node)) {
                     if (hosts.contains(alias.toLowerCase(Locale.ROOT))) {
                         throw new ClusterException(

@@ -64,8 +64,10 @@ abstract class VirtualHost extends PublishedHost<Program> {
     VirtualHost(ClusterSpec spec, LinuxCluster.Addresses addresses) {
         super(spec);
         this.addresses = addresses;
-        if (spec.system() instanceof FromImages system && ProgramWithStreams.isNeeded()) {
-            ContainerNetwork.fixAddresses(system, simulation().world.net);
+        for (TestedSystem version : spec.systems()) {
+            if (version instanceof FromImages system && ProgramWithStreams.isNeeded()) {
+                ContainerNetwork.fixAddresses(system, simulation().world.net);
+            }
         }
         spec.ids().forEach(this::place);
     }
@@ -154,7 +156,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
 
     @Override
     public void sendStopSignal(NodeId node) {
-        program(node).signal(spec.system().gracefulStop(node).signal());
+        program(node).signal(spec.systemOf(node).gracefulStop(node).signal());
     }
 
     @Override

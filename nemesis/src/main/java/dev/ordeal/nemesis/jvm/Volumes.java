@@ -76,7 +76,9 @@ final class Volumes {
     /// A new place for the files of one of its volumes.
     Path placeFor(Volume volume, boolean isData) throws IOException {
         Path directory = isData && data != null ? data : beside.resolve("volumes");
-        return Files.createDirectories(directory).resolve(fileName(volume));
+        Path place = Files.createDirectories(directory).resolve(fileName(volume));
+        // An upgrade may mount another volume at the same path.
+        return Files.exists(place) ? Path.of(place + ".new") : place;
     }
 
     static String fileName(Volume volume) {

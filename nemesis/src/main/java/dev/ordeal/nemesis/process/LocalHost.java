@@ -46,7 +46,10 @@ public abstract class LocalHost extends PublishedHost<List<LocalProgram>> {
         Launch launch = launch(node);
         List<Launch.Companion> programs = new ArrayList<>(launch.companions());
         List<String> command = new ArrayList<>(launch.command());
-        command.addAll(1, archiveOptions());
+        // The archive has the classes of today's version.
+        if (spec.systemOf(node).equals(spec.system())) {
+            command.addAll(1, archiveOptions());
+        }
         programs.addFirst(new Launch.Companion("node", command));
         List<LocalProgram> all = new CopyOnWriteArrayList<>();
         for (Launch.Companion program : programs) {
@@ -155,7 +158,7 @@ public abstract class LocalHost extends PublishedHost<List<LocalProgram>> {
 
     @Override
     public void sendStopSignal(NodeId node) {
-        started(node).getFirst().signalMain(spec.system().gracefulStop(node).signalName());
+        started(node).getFirst().signalMain(spec.systemOf(node).gracefulStop(node).signalName());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.checker.api.Internal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,22 @@ public record Container(
     public record Volume(Kind kind, Path source, String target, String sharedAs) {
         public Volume(Kind kind, Path source, String target) {
             this(kind, source, target, "");
+        }
+
+        @Internal
+        public boolean isBindMount() {
+            return sharedAs.startsWith("/");
+        }
+
+        /// Whether it mounts files that belong to a version of the project. A checkout lacks data and untracked secrets, and may have a
+        /// `.gitkeep` in their place.
+        @Internal
+        public boolean hasProjectFiles() {
+            String[] names =
+                    source.toFile()
+                            .list((directory, name) ->
+                                    !name.matches("\\.(gitkeep|gitignore|keep)"));
+            return isBindMount() && (names == null ? Files.exists(source) : names.length > 0);
         }
     }
 

@@ -2,9 +2,14 @@ package dev.ordeal.nemesis.system;
 
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.declared.RequestTemplates;
+import dev.ordeal.checker.serial.SerialCheck;
+import java.util.Optional;
 
 /// A system whose operations are data, so that a report can repeat them without Ordeal.
 @Internal
 public interface DescribedRequests {
     RequestTemplates requestTemplates();
+
+    /// Its requests, reads, stubs and database as the serial check would have them, whether or not that is on; empty if it has no operations of its own.
+    Optional<SerialCheck> comparison();
 }

@@ -64,6 +64,12 @@ public interface FromImages {
     /// The user's files that say how the nodes start.
     List<Path> definitions();
 
+    /// The files of `docker save` from which images come.
+    @Internal
+    default List<Path> archives() {
+        return List.of();
+    }
+
     /// The variables that those files read and set. They may be secrets.
     Map<String, String> variables();
 }
