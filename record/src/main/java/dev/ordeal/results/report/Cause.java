@@ -7,6 +7,7 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RelevantLogLines;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.record.VersionsAlone;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 /// something that the record shows.
 ///
 /// @param claim empty unless a cause was tested
-/// @param basis the experiments with their counts, or that there were none; empty for a replicated system
+/// @param basis the experiments with their counts, or that there were none; empty for a replicated system without an upgrade
 /// @param observations what the nodes did with the operations of the evidence, the most telling first
 /// @param lead how many faults there were
 /// @param faults where they fell and what they destroyed, in the order of time
@@ -103,6 +104,7 @@ record Cause(
         return run.proof()
                 .map(Proof::basis)
                 .or(() -> run.serialEpisode().map(SerialEpisode::basis))
+                .or(() -> run.versionsAlone().map(VersionsAlone::sentence))
                 .orElse(
                         run.isApplication()
                                 ? "No cause was tested. What follows is only what the record shows."

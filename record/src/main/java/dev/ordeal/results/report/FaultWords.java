@@ -48,6 +48,7 @@ record FaultWords(Timeline.Strike strike, boolean isPast) {
             case "starve" -> "the thread went on";
             case "hold" -> "the message was let through";
             case "partition" -> "the partition ended";
+            case "upgrade" -> "the upgrade ended";
             case "outside" -> "the outside service worked again";
             default -> "the fault \"" + strike.name() + "\" ended";
         };
@@ -66,6 +67,8 @@ record FaultWords(Timeline.Strike strike, boolean isPast) {
                                     : "");
             case "kill" -> nodesAre + "killed";
             case "stop" -> nodesAre + "told to stop";
+            case "upgrade" ->
+                    "the upgrade (" + variant() + ") of " + where + (isPast ? " began" : " begins");
             case "pause" -> nodesAre + "paused" + lasting();
             case "hold" -> "a message of " + where + is() + "held back" + lasting();
             case "starve" -> "a thread of " + where + is() + "stalled" + lasting();

@@ -3,6 +3,7 @@ package dev.ordeal.results.report;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.KeyResult;
+import dev.ordeal.checker.VersionChange;
 import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.StoredJson;
@@ -192,6 +193,10 @@ final class ReportSections {
         Map<String, Object> shown = new TreeMap<>(Map.of("nodes", nodes, "phases", it.phases()));
         shown.put("leaders", it.leaders());
         shown.put("failures", it.failures());
+        List<VersionChange> versions = VersionChange.allIn(run.history());
+        if (!versions.isEmpty()) {
+            shown.put("versions", versions);
+        }
         return load(run).map(any -> shown);
     }
 

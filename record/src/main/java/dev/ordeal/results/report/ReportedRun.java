@@ -22,6 +22,7 @@ import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.TestedCause;
 import dev.ordeal.results.record.TriageNotes;
+import dev.ordeal.results.record.VersionsAlone;
 import dev.ordeal.results.trace.OperationEnds;
 import dev.ordeal.results.trace.Span;
 import dev.ordeal.results.trace.Traces;
@@ -243,6 +244,10 @@ public final class ReportedRun {
 
     TriageNotes triage() {
         return logs == null ? TriageNotes.NONE : TriageNotes.read(logs.directory());
+    }
+
+    Optional<VersionsAlone> versionsAlone() {
+        return logs == null ? Optional.empty() : VersionsAlone.read(logs.directory());
     }
 
     /// When an operation returned, or its client gave up.

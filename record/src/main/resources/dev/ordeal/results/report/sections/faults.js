@@ -57,6 +57,20 @@
       name(kind, y + 10, true);
       y += rows.length * 24 + 4;
     }
+    const versions = data.versions || [];
+    for (const node of new Set(versions.flatMap((change) => change.nodes))) {
+      name(node, y + 10);
+      const changes = versions.filter((change) => change.nodes.includes(node));
+      changes.forEach((change, i) => {
+        const from = change === versions[0] ? 0 : change.timeNanos, to = i + 1 < changes.length ? changes[i + 1].timeNanos : end;
+        if (!visible(from, to)) return;
+        const a = Math.max(x.left, x(from)), w = Math.max(1, Math.min(x.right, x(to)) - a), isOld = change.version === versions[0].version;
+        const group = svg("g", {}, svg("rect", { x: a, y: y + 1, width: w, height: 18, fill: color(isOld ? "muted" : "leader"), "fill-opacity": 0.22, stroke: color("surface") }));
+        if (w > widthOf(change.version, 12) + 10) group.append(svg("text", { x: a + 6, y: y + 14, "font-size": 12 }, change.version));
+        body.append(withTip(group, [node + ": " + change.version, at(from) + " to " + at(to)]));
+      });
+      y += 22;
+    }
     if (data.failures.length) {
       name("failed", y + 10, true);
       data.failures.forEach((f, i) => {
