@@ -61,6 +61,7 @@ final class CpuLimit implements AutoCloseable {
                         * (3
                                 + plan.spec().time().toSeconds() / 10.0
                                 + plan.strikes().size() / 6.0
+                                + (plan.plan().upgrade().isPresent() ? 10 : 0)
                                 + plan.plan().episodes().size() / 20.0
                                 + plan.plan().arrivals().size() / 200.0
                                 + Patience.of(plan).longest().toMinutes() / 5.0);

@@ -53,7 +53,7 @@ record RealExecutor(Cancellation cancellation) implements Executor {
                         runner -> startAndRun(session, runner, loop, originNanos));
             }
             RecordDigests.write(session.directory());
-            return session.judge(cancellation);
+            return new UpgradeControls(session, cancellation).addTo(session.judge(cancellation));
         });
     }
 

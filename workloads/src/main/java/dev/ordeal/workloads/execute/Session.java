@@ -6,6 +6,7 @@ import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.HistoryWriter;
+import dev.ordeal.checker.serial.VersionCheck;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Drive;
@@ -30,6 +31,7 @@ import dev.ordeal.workloads.run.Runner;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
+import dev.ordeal.workloads.session.OldSystems;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.session.SystemSecrets;
@@ -75,6 +77,9 @@ public final class Session {
 
     /// Whether a judgement has the violation that an earlier run of the plan showed; null: there was no such run.
     @Nullable Predicate<Judgement> repeatsViolation;
+
+    /// Null: that of the executor.
+    @Nullable Cancellation endOfControls;
 
     private Adaptation adaptation = (plan, cluster) -> plan;
     private Watcher watcher = (time, runner) -> () -> {};
@@ -122,6 +127,7 @@ public final class Session {
     /// @param title the end of the folder's name, after the time
     public static Session begin(Scenario scenario, Path results, String title) {
         SystemSecrets.register(scenario.spec().system());
+        OldSystems.prepare(scenario.spec(), note -> {});
         OffsetDateTime now =
                 OffsetDateTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.MILLIS);
         RunDirectory directory = RunDirectory.create(results, now.toLocalDateTime(), title);
@@ -173,6 +179,12 @@ public final class Session {
     /// shows the same violation.
     public Session repeating(Predicate<Judgement> hasSameViolation) {
         repeatsViolation = hasSameViolation;
+        return this;
+    }
+
+    /// Lets this end the runs that test a violated upgrade on each version alone, although the run itself cannot be cancelled.
+    public Session withControlsUntil(Cancellation interrupt) {
+        endOfControls = interrupt;
         return this;
     }
 
@@ -301,6 +313,7 @@ public final class Session {
                         originNanos,
                         plan.rules().startTimeout());
         runner.readForChecksOf(plan, null);
+        runner.compareVersionsOf(plan);
         if (plan.spec().stopOnViolation()) {
             runner.stopAtViolationOf(plan.checks());
         }
@@ -345,6 +358,15 @@ public final class Session {
         if (scenario.spec().finalChecks().serial() != null && !scenario.isApplicationTry()) {
             sentences.add(
                     "this run did not make the serial check, which needs the tries of ordeal explore");
+        }
+        if (scenario.spec().upgradeFrom() != null && scenario.plan().upgrade().isEmpty()) {
+            sentences.add(
+                    "this result does not need the upgrade: all nodes ran the new version from the start");
+        } else if (scenario.spec().versionComparison().isPresent()
+                && !scenario.plan().onlyUpgrades()) {
+            sentences.add(
+                    "this run did not make the check \"%s\", which needs a run in which the upgrade is the only fault"
+                            .formatted(VersionCheck.NAME));
         }
         sentences.addAll(moreNotes);
         RunFacts facts = facts(scenario, originNanos, at, repeat, sentences);

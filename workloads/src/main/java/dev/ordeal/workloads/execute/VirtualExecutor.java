@@ -18,6 +18,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
+import dev.ordeal.workloads.session.OldSystems;
 import dev.ordeal.workloads.session.RunInputs;
 import dev.ordeal.workloads.session.SystemSecrets;
 import dev.ordeal.workloads.session.UserChecks;
@@ -42,6 +43,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
     @Override
     public Outcome run(Scenario plan) {
         SystemSecrets.register(plan.spec().system());
+        OldSystems.prepare(plan.spec(), note -> {});
         RunSeries series = new RunSeries(plan);
         SyscallCounter.Counts calls = SyscallCounter.Counts.NONE;
         Outcome outcome;
@@ -87,7 +89,9 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
 
     @Override
     public JudgedRun record(Session session) {
-        return session.complete(new VirtualRecording(session, cancellation)::run);
+        return session.complete(() ->
+                new UpgradeControls(session, cancellation)
+                        .addTo(new VirtualRecording(session, cancellation).run()));
     }
 
     @Override

@@ -39,7 +39,7 @@ public record Patience(Duration ofDeclared, Duration ofPrograms, Duration ofProg
     private static Patience of(RunSpec spec, RunRules rules) {
         FinalChecks checks = spec.finalChecks();
         boolean isVirtual = spec.cluster().isVirtual();
-        Duration bound = isVirtual && !rules.isImpatient() ? IN_VIRTUAL_TIME : IN_REAL_TIME;
+        Duration bound = bound(spec, rules);
         return new Patience(
                 checks.mayWait() && !checks.declared().isEmpty() ? bound : Duration.ZERO,
                 programsMayMissWork(spec) && (isVirtual || checks.lastOnlyRead())
@@ -50,6 +50,20 @@ public record Patience(Duration ofDeclared, Duration ofPrograms, Duration ofProg
                         .filter(own -> spec.testsApplication())
                         .map(own -> checks.mayWait() ? bound : own.settle())
                         .orElse(Duration.ZERO));
+    }
+
+    private static Duration bound(RunSpec spec, RunRules rules) {
+        return spec.cluster().isVirtual() && !rules.isImpatient() ? IN_VIRTUAL_TIME : IN_REAL_TIME;
+    }
+
+    /// The check of compatible versions waits like a declared one.
+    public static Patience ofVersionCheck(Scenario plan) {
+        return new Patience(
+                plan.spec().finalChecks().mayWait()
+                        ? bound(plan.spec(), plan.rules())
+                        : Duration.ZERO,
+                Duration.ZERO,
+                Duration.ZERO);
     }
 
     private static boolean programsMayMissWork(RunSpec spec) {

@@ -75,7 +75,7 @@ public final class PlanJson {
     /// The oldest version that this class reads. It has no field for the system, and other names for the arguments of operations.
     /// Version 3 has no retries, no limits of sessions and files, no stragglers, and no strikes that wait for a moment. Version 4 has no
     /// kind of disk, no timing and no triggers. Version 5 has no rules, and lists all demands. Version 6 has no date and no episodes, and
-    /// its checks [read in another way][RunRules#hasLegacyReads]. Version 7 [has short waits][RunRules#hasShortWaits].
+    /// its checks [read in another way][RunRules#hasLegacyReads]. Version 7 [has short waits][RunRules#hasShortWaits], and no upgrades.
     private static final int MIN_VERSION = 2;
 
     /// The rules that a plan has only if they differ from the default.
@@ -161,6 +161,10 @@ public final class PlanJson {
     interface SpecFields {
         @JsonSetter(nulls = Nulls.SET)
         @Nullable String bug();
+
+        @JsonSetter(nulls = Nulls.SET)
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable OldVersion upgradeFrom();
     }
 
     /// Allows null for this component only.
@@ -472,6 +476,7 @@ public final class PlanJson {
         }
         if (plan.path("spec") instanceof ObjectNode spec) {
             OptionsJson.complete(spec);
+            spec.putIfAbsent("upgradeFrom", NullNode.instance);
         }
         if (plan.path("version").intValue() < 4
                 && plan.path("spec") instanceof ObjectNode spec

@@ -3,13 +3,16 @@ package dev.ordeal.workloads.plan;
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -38,6 +41,7 @@ public record RunPlan(
     private static final int BACKGROUND = 4;
     private static final int OVERLAPPING = 5;
     private static final int RETRIES = 6;
+    private static final int UPGRADE = 7;
 
     /// An upper bound for the number of values that a plan uses.
     private static final int VALUES = 100_000_000;
@@ -122,8 +126,46 @@ public record RunPlan(
 
     /// Draws only the strikes of a plan.
     public static List<Strike> strikes(RunSpec spec, FaultPace pace) {
-        return new StrikePlan(spec, pace)
-                .drawn(random(spec, STRIKES), random(spec, BACKGROUND), random(spec, OVERLAPPING));
+        List<Fault> upgrades = Upgrade.among(spec.faults());
+        if (upgrades.isEmpty()) {
+            return new StrikePlan(spec, pace)
+                    .drawn(
+                            random(spec, STRIKES),
+                            random(spec, BACKGROUND),
+                            random(spec, OVERLAPPING));
+        }
+        List<Strike> others = strikes(spec.with(Upgrade.excludedFrom(spec.faults())), pace);
+        RandomGenerator random = random(spec, UPGRADE);
+        long nanos = spec.time().toNanos();
+        Fault variant = upgrades.get(random.nextInt(upgrades.size()));
+        return withUpgrade(others, new Strike(0, nanos / 5, nanos / 3, variant, random.nextLong()));
+    }
+
+    /// These strikes with this upgrade in place of their own.
+    static List<Strike> withUpgrade(List<Strike> strikes, Strike upgrade) {
+        List<Strike> all = new ArrayList<>(strikes);
+        all.removeIf(strike -> strike.fault() instanceof Upgrade);
+        all.add(
+                (int)
+                        all.stream()
+                                .takeWhile(strike -> strike.atNanos() <= upgrade.atNanos())
+                                .count(),
+                upgrade.numbered(1 + all.stream().mapToInt(Strike::id).max().orElse(0)));
+        return all;
+    }
+
+    /// Without one, all nodes run the new version from the start.
+    public Optional<Strike> upgrade() {
+        return strikes.stream().filter(strike -> strike.fault() instanceof Upgrade).findFirst();
+    }
+
+    public List<Strike> strikesBesideUpgrade() {
+        return strikes.stream().filter(strike -> !(strike.fault() instanceof Upgrade)).toList();
+    }
+
+    /// Whether an upgrade is its only fault. Otherwise a failed request or a lost job could be due to another one.
+    public boolean onlyUpgrades() {
+        return upgrade().isPresent() && strikes.size() == 1 && episodes.isEmpty();
     }
 
     /// Adds the planned repetitions. They have random numbers of their own, so that the rest of the plan does not depend on them.

@@ -4,10 +4,12 @@ import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.RequestTemplates;
 import dev.ordeal.checker.serial.SerialCheck;
+import dev.ordeal.checker.serial.VersionCheck;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Partition;
+import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.outside.OutsideServices;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.Attached;
@@ -48,6 +50,7 @@ import org.jspecify.annotations.Nullable;
 /// @param clients the number of clients, each with at most one open operation; client `i` is connected to node `i mod nodes`
 /// @param options the chosen values of [options that systems bring][TestedSystem#options], by name; a system ignores those of others
 /// @param stopOnViolation whether a violation that is found during the load ends the load
+/// @param upgradeFrom the version on which the nodes start if the plan has an [Upgrade]; null: none
 public record RunSpec(
         Workload workload,
         String system,
@@ -62,7 +65,8 @@ public record RunSpec(
         ClusterKind cluster,
         @Nullable String bug,
         Map<String, String> options,
-        boolean stopOnViolation) {
+        boolean stopOnViolation,
+        @Nullable OldVersion upgradeFrom) {
     public static final String DEFAULT_SYSTEM = "ordeal-raft";
     public static final int MAX_CLIENTS = 1_000;
     public static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
@@ -165,6 +169,14 @@ public record RunSpec(
                                     .map(OwnLoad.Pace::rate)
                                     .orElse(Integer.MAX_VALUE));
         }
+        require(
+                upgradeFrom != null || Upgrade.among(faults).isEmpty(),
+                "the fault upgrade needs --upgrade-from");
+        require(
+                upgradeFrom == null
+                        || !Set.of(ClusterKind.SIM, ClusterKind.ATTACH).contains(cluster),
+                "--cluster %s cannot replace the programs of its nodes: for an upgrade, use --cluster virtual"
+                        .formatted(cluster.word()));
         boolean cuts = faults.stream().anyMatch(Partition.class::isInstance);
         require(nodes > 1 || !cuts, "--faults partition needs at least 2 nodes");
         require(
@@ -173,6 +185,40 @@ public record RunSpec(
                         || clients >= services(system, cluster, nodes).clientNodes().size(),
                 "%s reads from every node at the end: --clients must be at least %s, the number of nodes"
                         .formatted(workload.name(), nodes));
+    }
+
+    /// A run of one version.
+    public RunSpec(
+            Workload workload,
+            String system,
+            List<Fault> faults,
+            Duration time,
+            long seed,
+            int nodes,
+            int clients,
+            double rate,
+            int keys,
+            Duration timeout,
+            ClusterKind cluster,
+            @Nullable String bug,
+            Map<String, String> options,
+            boolean stopOnViolation) {
+        this(
+                workload,
+                system,
+                faults,
+                time,
+                seed,
+                nodes,
+                clients,
+                rate,
+                keys,
+                timeout,
+                cluster,
+                bug,
+                options,
+                stopOnViolation,
+                null);
     }
 
     /// A run with the usual value of each option of its system but `fsync`.
@@ -300,6 +346,9 @@ public record RunSpec(
             checks.add("rising revisions");
         }
         checks.add(cluster == ClusterKind.SIM ? "invariants" : "nodes");
+        if (versionComparison().isPresent()) {
+            checks.add(VersionCheck.NAME);
+        }
         checks.addAll(userChecks());
         return checks;
     }
@@ -349,6 +398,16 @@ public record RunSpec(
     public Optional<RequestTemplates> requestTemplates() {
         return KnownSystems.named(system).orElse(null) instanceof DescribedRequests described
                 ? Optional.of(described.requestTemplates())
+                : Optional.empty();
+    }
+
+    /// What the [VersionCheck] sends and reads; empty unless the run upgrades an application with described operations.
+    public Optional<SerialCheck> versionComparison() {
+        return upgradeFrom != null
+                        && workload.name().equals(OwnLoad.OPERATIONS)
+                        && KnownSystems.named(system).orElse(null)
+                                instanceof DescribedRequests described
+                ? described.comparison()
                 : Optional.empty();
     }
 
@@ -430,7 +489,27 @@ public record RunSpec(
                 cluster,
                 bug,
                 options,
-                stopOnViolation);
+                stopOnViolation,
+                upgradeFrom);
+    }
+
+    public RunSpec upgradingFrom(OldVersion old) {
+        return new RunSpec(
+                workload,
+                system,
+                faults,
+                time,
+                seed,
+                nodes,
+                clients,
+                rate,
+                keys,
+                timeout,
+                cluster,
+                bug,
+                options,
+                stopOnViolation,
+                old);
     }
 
     public RunSpec withSeed(long other) {
@@ -464,7 +543,8 @@ public record RunSpec(
                 cluster,
                 bug,
                 options,
-                stopOnViolation);
+                stopOnViolation,
+                upgradeFrom);
     }
 
     /// Whether this client only reads. That is the first client of each node, if nodes have several. The other clients of a

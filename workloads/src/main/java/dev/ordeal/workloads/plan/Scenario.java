@@ -3,6 +3,7 @@ package dev.ordeal.workloads.plan;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.SerialCheck;
+import dev.ordeal.checker.serial.VersionCheck;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
@@ -56,6 +57,11 @@ public record Scenario(
                         "strike %s affects %s, but the nodes are %s"
                                 .formatted(strike.id(), course.touched(), nodes));
             }
+        }
+        if (plan.strikes().size() - plan.strikesBesideUpgrade().size()
+                > (spec.upgradeFrom() == null ? 0 : 1)) {
+            throw new IllegalArgumentException(
+                    "a plan can have one upgrade, and only with spec.upgradeFrom");
         }
         Map<Link, Integer> last = new HashMap<>();
         for (Delivery delivery : deliveries) {
@@ -122,6 +128,9 @@ public record Scenario(
 
     /// The serial check needs its episodes. These send single steps of flows, which the other checks of operations would misread.
     private boolean applies(String check) {
+        if (check.equals(VersionCheck.NAME) && spec.upgradeFrom() != null) {
+            return plan.onlyUpgrades();
+        }
         if (check.equals(SerialCheck.NAME) && spec.finalChecks().serial() != null) {
             return hasSerialEpisodes();
         }
@@ -265,6 +274,23 @@ public record Scenario(
                                 Duration.ofSeconds(
                                         Math.min(seconds, Duration.ofDays(1).toSeconds()))),
                 other);
+    }
+
+    /// The same scenario with this upgrade in place of its own, if it has one. If it would begin after the load, it is moved into its middle.
+    public Scenario withUpgrade(OldVersion from, Strike upgrade) {
+        Strike inTime =
+                upgrade.atNanos() < spec.time().toNanos()
+                        ? upgrade
+                        : upgrade.beginningAt(spec.time().toNanos() / 2);
+        return with(spec.upgradingFrom(from), plan)
+                .withStrikes(RunPlan.withUpgrade(strikes(), inTime));
+    }
+
+    /// Whether the requests of the [VersionCheck] are all of its load. Only then can that check count rows and calls to stubs.
+    public boolean onlyComparesVersions() {
+        return plan.onlyUpgrades()
+                && plan.arrivals().isEmpty()
+                && spec.versionComparison().isPresent();
     }
 
     public Scenario withArrivals(List<Arrival> arrivals) {

@@ -112,11 +112,19 @@ final class Clients implements AutoCloseable {
                         .mapToInt(request -> request.client() + 1)
                         .max()
                         .orElse(0);
+        if (spec.versionComparison().isPresent()) {
+            rows = Math.max(rows, firstSpareClient() + nodes.size());
+        }
         count = Math.max(count, rows * nodes.size());
         for (int slot = 0; slot < count; slot++) {
             NodeId node = nodes.get(slot % nodes.size());
             slots.add(new ClientSlot(slot, count, node, it -> cluster.connect(node, it)));
         }
+    }
+
+    /// The first [client of episodes][#ofEpisode] that the load does not use. An upgrade has one such client for each node.
+    int firstSpareClient() {
+        return Math.ceilDiv(shared, nodes.size());
     }
 
     /// Tells a system with sessions about this run. Call it before the cluster starts.

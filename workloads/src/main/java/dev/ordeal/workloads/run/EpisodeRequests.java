@@ -49,11 +49,7 @@ final class EpisodeRequests {
     }
 
     CompletableFuture<Void> inTurn(List<Request> requests) {
-        CompletableFuture<Void> earlier = completedFuture(null);
-        for (Request request : requests) {
-            earlier = earlier.thenCompose(ended -> send(request, 0)).thenAccept(result -> {});
-        }
-        return earlier;
+        return Futures.inTurn(requests, request -> send(request, 0));
     }
 
     /// Sends a request after its delay, as soon as its client is free.

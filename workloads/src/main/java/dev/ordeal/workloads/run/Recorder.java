@@ -2,6 +2,8 @@ package dev.ordeal.workloads.run;
 
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.FlowRequests;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
@@ -21,6 +23,7 @@ import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.workloads.run.DraftHistory.Part;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the history of a run: operations, faults, phases and leaders.
@@ -40,6 +44,7 @@ final class Recorder {
     private final long originNanos;
     private @Nullable ViolationWatch watch;
     private @Nullable DraftHistory draft;
+    private @Nullable List<Consumer<HistoryLog>> kept;
     private boolean recordsOperations = true;
     private boolean hasLegacyFlows;
     private long lastNanos = Long.MIN_VALUE;
@@ -60,6 +65,17 @@ final class Recorder {
     DraftHistory beginDraft() {
         draft = new DraftHistory(history);
         return draft;
+    }
+
+    /// Keeps all events in memory, and returns a source of the history so far. Call it before the first one.
+    Supplier<History> keepEvents() {
+        List<Consumer<HistoryLog>> events = new ArrayList<>();
+        kept = events;
+        return () -> {
+            HistoryInMemory memory = new HistoryInMemory();
+            events.forEach(event -> event.accept(memory));
+            return memory.exactHistory();
+        };
     }
 
     /// Writes only the `flow` events that runs of plans before version 7 have.
@@ -87,6 +103,9 @@ final class Recorder {
         }
         if (watch != null) {
             watch.add(event);
+        }
+        if (kept != null) {
+            kept.add(event);
         }
     }
 

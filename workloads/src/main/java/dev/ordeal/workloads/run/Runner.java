@@ -95,6 +95,15 @@ public final class Runner {
     private Rounds rounds;
     private RecoveryWait recoveryWait;
     private final CompletableFuture<Void> loadOver = new CompletableFuture<>();
+
+    /// The end of the other faults. The load goes on after it until an upgrade is complete.
+    private final CompletableFuture<Void> faultsOver;
+
+    private CompletableFuture<Void> rollout = completedFuture(null);
+
+    /// Null unless the run has the check of compatible versions.
+    private @Nullable VersionProbes versions;
+
     private final CompletableFuture<Void> cut = new CompletableFuture<>();
     private final Duration startTimeout;
 
@@ -155,6 +164,7 @@ public final class Runner {
             long originNanos,
             Duration startTimeout) {
         this.startTimeout = startTimeout;
+        this.faultsOver = plan.upgrade().isPresent() ? loadOver.copy() : loadOver;
         this.spec = spec;
         this.settle = Patience.settle(spec, RunRules.DEFAULT);
         this.workload = spec.workload();
@@ -174,12 +184,25 @@ public final class Runner {
         this.episodes = new EpisodeRunner(spec, cluster, clients, recorder, loadOver);
         this.demands = new Demands(workload, clients, plan.demands(), !isSimulated());
         this.rounds =
-                new Rounds(cluster, recorder, plan.strikes(), spec.cluster(), loadOver, List.of());
+                new Rounds(
+                        cluster,
+                        recorder,
+                        plan.strikesBesideUpgrade(),
+                        spec.cluster(),
+                        faultsOver,
+                        List.of());
     }
 
     /// Lets the cluster recover before each of these rounds of faults. Call it before [#start].
     public void useLaterRounds(List<Timing.Round> later) {
-        rounds = new Rounds(cluster, recorder, plan.strikes(), spec.cluster(), loadOver, later);
+        rounds =
+                new Rounds(
+                        cluster,
+                        recorder,
+                        plan.strikesBesideUpgrade(),
+                        spec.cluster(),
+                        faultsOver,
+                        later);
     }
 
     /// Keeps the timing of a plan that [has short waits][RunRules#hasShortWaits]. Call it before [#start].
@@ -214,6 +237,13 @@ public final class Runner {
                             recorder,
                             () -> new CheckReads(clients, scheduler, healingNanos()),
                             programs);
+        }
+    }
+
+    /// Sends the requests of the [VersionCheck], if the plan has it. Call it before [#start].
+    public void compareVersionsOf(Scenario scenario) {
+        if (plan.onlyUpgrades() && spec.versionComparison().isPresent()) {
+            versions = new VersionProbes(scenario, cluster, clients, recorder);
         }
     }
 
@@ -260,11 +290,20 @@ public final class Runner {
             return cut;
         }
         return orCut(
-                load().thenCompose(loaded -> cluster.restart().exceptionally(this::cutBecauseOf))
+                (versions == null ? load() : versions.onOldVersion().thenCompose(known -> load()))
+                        .thenCompose(loaded -> cluster.restart().exceptionally(this::cutBecauseOf))
                         .thenCompose(restarted ->
                                 endsWithLoad
                                         ? skipReads()
-                                        : awaitProgress().thenCompose(healed -> readBack()))
+                                        : awaitProgress()
+                                                .thenCompose(healed ->
+                                                        versions == null
+                                                                ? readBack()
+                                                                : versions.onNewVersion()
+                                                                        .thenAccept(
+                                                                                moreReads::addAll)
+                                                                        .thenCompose(compared ->
+                                                                                readBack())))
                         .thenCompose(
                                 read -> probes == null ? completedFuture(null) : probes.probeKeys())
                         .thenCompose(read -> agree(scheduler.nanos() + healingNanos()))
@@ -340,6 +379,23 @@ public final class Runner {
     ///
     /// @param reason for the record: `interrupted`, `a violation was seen`
     public void stopEarly(String reason) {
+        if (versions != null) {
+            versions.cancel();
+        }
+        endLoad(reason);
+    }
+
+    /// Lifts the faults, and ends the load as soon as all nodes have the new version.
+    private void finishLoad(String reason) {
+        if (rollout.isDone()) {
+            endLoad(reason);
+            return;
+        }
+        faultsOver.complete(null);
+        var unused = rollout.whenComplete((done, failure) -> endLoad(LoadEnded.LATE));
+    }
+
+    private void endLoad(String reason) {
         if (!loadOver.isDone()) {
             loadEnded = reason;
             loadOver.complete(null);
@@ -348,7 +404,9 @@ public final class Runner {
 
     /// The strikes so far, with their actual times and nodes.
     public List<Strike> strikes() {
-        return Stream.concat(rounds.made().stream(), episodes.made().stream()).toList();
+        return Stream.of(rounds.made().stream(), episodes.made().stream(), plan.upgrade().stream())
+                .flatMap(strikes -> strikes)
+                .toList();
     }
 
     public long repeated() {
@@ -464,10 +522,28 @@ public final class Runner {
                     cluster.calm();
                     clients.waitAsUsual();
                 });
+        CompletableFuture<Void> faults =
+                rounds.run(recoveryWait, this::recover).exceptionally(this::cutBecauseOf);
+        plan.upgrade().ifPresent(upgrade -> rollOut(upgrade, faults));
         return CompletableFuture.allOf(
                 healing,
-                rounds.run(recoveryWait, this::recover).exceptionally(this::cutBecauseOf),
+                faults,
+                rollout,
                 isTimed ? completedFuture(null) : runEpisodes().exceptionally(this::cutBecauseOf));
+    }
+
+    private void rollOut(Strike upgrade, CompletableFuture<Void> otherFaults) {
+        rollout =
+                new Rollout(
+                                spec,
+                                upgrade,
+                                cluster,
+                                recorder,
+                                new LoadTime(scheduler, loadOver),
+                                versions == null ? Rollout.Probes.NONE : versions,
+                                plan.onlyUpgrades() ? null : otherFaults)
+                        .run()
+                        .exceptionally(this::cutBecauseOf);
     }
 
     private CpuWait cpuWait() {
@@ -532,7 +608,7 @@ public final class Runner {
     /// restart, later strikes may still be waiting.
     private void loadTimeOver() {
         if (cluster.isExact() || !faultsAreLate()) {
-            stopEarly(NemesisEvent.LoadEnded.ON_TIME);
+            finishLoad(NemesisEvent.LoadEnded.ON_TIME);
         } else {
             extend(scheduler.nanos() + LATE_BOUND, 1);
         }
@@ -542,6 +618,7 @@ public final class Runner {
     private boolean faultsAreLate() {
         return !isSimulated()
                 && (rounds.current().areLate()
+                        || !rollout.isDone()
                         || recoveryWait.needsMoreLoad(scheduler.nanos() - loadEndsNanos));
     }
 
@@ -560,7 +637,7 @@ public final class Runner {
                 until(patience(bound), () -> loadOver.isDone() || !faultsAreLate())
                         .thenAccept(caughtUp -> {
                             if (caughtUp || scheduler.nanos() >= untilNanos) {
-                                stopEarly(NemesisEvent.LoadEnded.LATE);
+                                finishLoad(NemesisEvent.LoadEnded.LATE);
                             } else {
                                 extend(untilNanos, part + 1);
                             }

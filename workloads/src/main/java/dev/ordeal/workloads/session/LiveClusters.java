@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.cluster.NodeVersions;
 import dev.ordeal.nemesis.cluster.UserCache;
 import dev.ordeal.nemesis.docker.DockerCluster;
 import dev.ordeal.nemesis.fault.Control;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -73,6 +75,9 @@ public final class LiveClusters {
                         .withStartTimeout(scenario.rules().startTimeout())
                         .allowing(scenario.rules().allowedFailures())
                         .failingOn(scenario.rules().keptLogLines());
+        if (scenario.plan().upgrade().isPresent()) {
+            wanted = wanted.upgrading(versions(spec, wanted.system()));
+        }
         if (scenario.plan().needs(Control.CLOCK)) {
             wanted = wanted.withClocks();
         }
@@ -93,14 +98,27 @@ public final class LiveClusters {
                         .flatMap(it -> it.onRealNodes(tuning, spec.seed(), spec.fsync(), bug))
                         .or(() -> Systems.named(spec.system()))
                         .orElseThrow();
+        return configured(system, spec);
+    }
+
+    private static NodeVersions versions(RunSpec spec, TestedSystem current) {
+        return new NodeVersions(
+                configured(OldSystems.named(spec, current), spec),
+                current,
+                spec.nodes(),
+                switch (Objects.requireNonNull(spec.upgradeFrom()).runs()) {
+                    case BOTH -> null;
+                    case ONLY_OLD -> NodeVersions.Version.OLD;
+                    case ONLY_NEW -> NodeVersions.Version.NEW;
+                });
+    }
+
+    private static TestedSystem configured(TestedSystem system, RunSpec spec) {
 
         Map<String, String> settings = new TreeMap<>(spec.options());
         settings.keySet().retainAll(Explorable.of(system).settings().keySet());
-        if (!settings.isEmpty()) {
-            system = Explorable.of(system).withSettings(settings);
-        }
         return spec.cluster()
-                .running(system)
+                .running(settings.isEmpty() ? system : Explorable.of(system).withSettings(settings))
                 .withOptions(SystemOption.values(system.options(), spec.options()));
     }
 

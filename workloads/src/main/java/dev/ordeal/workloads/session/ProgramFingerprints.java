@@ -35,6 +35,9 @@ public record ProgramFingerprints(Map<String, String> parts, Map<String, String>
         Map<String, String> parts =
                 new TreeMap<>(
                         Map.of("the plugins", Fingerprints.ofClasses(RunOrigin.loadedPlugins())));
+        if (spec.upgradeFrom() != null) {
+            parts.put("the old version", spec.upgradeFrom().name());
+        }
         List<Path> files = new ArrayList<>(RunOrigin.descriptionOf(spec).stream().toList());
         spec.checkPrograms()
                 .forEach(check ->

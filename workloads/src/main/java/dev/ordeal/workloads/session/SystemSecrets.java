@@ -34,6 +34,10 @@ public final class SystemSecrets {
             REGISTERED.remove(system);
         }
         System.getenv().forEach(Secrets.KNOWN::addVariable);
+        register(configuration);
+    }
+
+    static void register(List<Map.Entry<String, String>> configuration) {
         configuration.forEach(
                 setting -> Secrets.KNOWN.addVariable(setting.getKey(), setting.getValue()));
     }

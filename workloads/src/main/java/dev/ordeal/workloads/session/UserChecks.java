@@ -16,6 +16,7 @@ import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.HistoryWriter;
 import dev.ordeal.checker.serial.SerialCheck;
+import dev.ordeal.checker.serial.VersionCheck;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// @param waitsWhateverTheWords false in older records and for older plans, where the words of a program's violation decide
 /// @param earlier by the names of the checks; null in older records
 /// @param serial null unless the run has serial episodes
+/// @param comparesVersions whether the run has the [VersionCheck]
 public record UserChecks(
         List<Stored> programs,
         @Nullable List<DeclaredCheck> declared,
@@ -47,7 +49,8 @@ public record UserChecks(
         long declaredWaitSeconds,
         boolean waitsWhateverTheWords,
         @Nullable Map<String, EarlierResult> earlier,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialCheck serial) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialCheck serial,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean comparesVersions) {
     private static final String FILE = "checks.json";
 
     /// @param mark of the name, the command and the folder
@@ -124,7 +127,8 @@ public record UserChecks(
                 patience.ofDeclared().toSeconds(),
                 !plan.rules().hasLegacyReads(),
                 earlier,
-                plan.hasSerialEpisodes() ? spec.finalChecks().serial() : null);
+                plan.hasSerialEpisodes() ? spec.finalChecks().serial() : null,
+                spec.versionComparison().isPresent());
     }
 
     void writeTo(RunDirectory directory) {
@@ -144,7 +148,8 @@ public record UserChecks(
                 declaredWaitSeconds,
                 waitsWhateverTheWords,
                 results,
-                serial);
+                serial,
+                comparesVersions);
     }
 
     private static Stream<UserChecks> read(RunDirectory directory) {
@@ -184,16 +189,23 @@ public record UserChecks(
             return Stream.of(
                     Check.of(SerialCheck.NAME, (record, bounds) -> serial.judge(record.history())));
         }
-        return Stream.ofNullable(declared)
-                .flatMap(List::stream)
-                .map(check ->
-                        Check.of(
-                                check.name(),
-                                (record, bounds) ->
-                                        check.judge(
-                                                record.history(),
-                                                patience,
-                                                earlierOf(check.name()))));
+        boolean hasNoOwn = programs.isEmpty() && (declared == null || declared.isEmpty());
+        Check versions =
+                Check.of(
+                        VersionCheck.NAME,
+                        (record, bounds) -> VersionCheck.judge(record.history(), hasNoOwn));
+        return Stream.concat(
+                comparesVersions ? Stream.of(versions) : Stream.empty(),
+                Stream.ofNullable(declared)
+                        .flatMap(List::stream)
+                        .map(check ->
+                                Check.of(
+                                        check.name(),
+                                        (record, bounds) ->
+                                                check.judge(
+                                                        record.history(),
+                                                        patience,
+                                                        earlierOf(check.name())))));
     }
 
     /// Runs the programs of a plan on a history that belongs to no record.

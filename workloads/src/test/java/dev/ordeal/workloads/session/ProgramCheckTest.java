@@ -62,7 +62,8 @@ final class ProgramCheckTest {
                         0,
                         true,
                         Map.of(),
-                        null)
+                        null,
+                        false)
                 .writeTo(run);
     }
 

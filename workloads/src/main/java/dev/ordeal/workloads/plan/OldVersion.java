@@ -1,0 +1,42 @@
+package dev.ordeal.workloads.plan;
+
+import java.io.Serializable;
+
+/// The version from which a run upgrades, as its plan pins it.
+///
+/// @param name a version, the whole id of a commit, or a path that is relative to the directory of the new description
+public record OldVersion(Kind kind, String name, Runs runs) implements Serializable {
+    public enum Kind {
+        /// One of the versions that a built-in system lists.
+        RELEASE,
+        DESCRIPTION,
+        REVISION
+    }
+
+    /// Which versions the nodes run. With only one, they are stopped and replaced in the same way, as a control.
+    public enum Runs {
+        BOTH,
+        ONLY_OLD,
+        ONLY_NEW
+    }
+
+    public OldVersion {
+        if (kind == Kind.REVISION && !name.matches("[0-9a-f]{40,64}")) {
+            throw new IllegalArgumentException(
+                    "a plan needs the whole id of a commit, not \"" + name + "\"");
+        }
+    }
+
+    public OldVersion(Kind kind, String name) {
+        this(kind, name, Runs.BOTH);
+    }
+
+    public OldVersion running(Runs other) {
+        return new OldVersion(kind, name, other);
+    }
+
+    /// Its name in messages and reports.
+    public String label() {
+        return kind == Kind.REVISION ? name.substring(0, 8) : name;
+    }
+}
