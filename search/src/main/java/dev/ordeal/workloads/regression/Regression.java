@@ -3,6 +3,7 @@ package dev.ordeal.workloads.regression;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.VersionChange;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.serial.Anomaly;
@@ -112,6 +113,9 @@ public record Regression(
 
     /// Whether a try has tested the check that found the bug, or all checks if none is expected.
     boolean isTestedBy(Try run) {
+        if (VersionChange.isUnfinished(run.outcome().history())) {
+            return false;
+        }
         return expected == null
                 ? run.outcome().cut() == null
                         && !(run.outcome().verdict() instanceof Verdict.Undecided)

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.regression;
 
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.OldVersionException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.results.site.ResultsSite;
@@ -17,6 +18,7 @@ import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
+import dev.ordeal.workloads.session.OldSystems;
 import dev.ordeal.workloads.triage.BugId;
 import dev.ordeal.workloads.triage.Confirmed;
 import dev.ordeal.workloads.triage.Triage;
@@ -108,6 +110,16 @@ public final class Retest {
     }
 
     public Result run(Regression regression) throws InterruptedException {
+        try {
+            OldSystems.prepare(regression.plan().spec(), progress);
+            return search(regression);
+        } catch (OldVersionException e) {
+            return new Result(
+                    Answer.COULD_NOT_TELL, 0, 0, "UNDECIDED: " + e.getMessage(), Optional.empty());
+        }
+    }
+
+    private Result search(Regression regression) throws InterruptedException {
         Scenario plan = regression.plan();
         long defaultTries =
                 Executor.of(plan).isDeterministic() ? DEFAULT_TRIES : DEFAULT_REAL_TRIES;

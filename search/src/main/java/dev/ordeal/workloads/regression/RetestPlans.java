@@ -36,6 +36,14 @@ interface RetestPlans extends PlanSource {
                             regression.exposure(),
                             Exposure.ofSymptom(regression.expected().symptom())));
         }
+        if (stored.plan().upgrade().isPresent()) {
+            return new UpgradeTries(
+                    stored,
+                    new WholeTries(
+                            stored.withStrikes(stored.plan().strikesBesideUpgrade()),
+                            regression.roles(),
+                            seed));
+        }
         return stored.plan().isOneEpisode() && stored.spec().cluster().isVirtual()
                 ? new EpisodeTries(stored, regression::isTestedBy, seed, maxTries)
                 : new WholeTries(stored, regression.roles(), seed);

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.triage;
 import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.Collections;
@@ -23,6 +24,8 @@ public enum FaultClass {
     DELAY_OR_CRASH("a fault"),
     /// A disk loses, refuses or damages what was written.
     LOST_WRITES("lost disk writes"),
+    /// Nodes are replaced, as in an upgrade. The report says whether their version must change.
+    DEPLOYMENT("a deployment"),
     /// No fault has this class. A bug has it if shrinking ended before it was known which faults matter.
     UNKNOWN(Signature.NOT_SHRUNK),
     /// The same, if the plan still loses disk writes. It is kept apart, so that a known bug that was not shrunk hides no missing fsync.
@@ -61,6 +64,9 @@ public enum FaultClass {
     }
 
     static FaultClass of(Fault fault) {
+        if (fault instanceof Upgrade) {
+            return DEPLOYMENT;
+        }
         if (fault == CallFault.FAIL || !Collections.disjoint(fault.needs(), LOSING_WRITES)) {
             return LOST_WRITES;
         }

@@ -36,7 +36,8 @@ record MilderFaults(Scenario plan, List<Fault> tolerated) {
                         replaced(FaultClass.DELAY, "partition"),
                         replaced(FaultClass.DELAY, "pause"),
                         replaced(FaultClass.CRASH, "kill"),
-                        without(FaultClass.CRASH))
+                        without(FaultClass.CRASH),
+                        without(FaultClass.LOST_WRITES))
                 .filter(variant -> !current.isAtMost(FaultClass.of(variant)))
                 .distinct();
     }

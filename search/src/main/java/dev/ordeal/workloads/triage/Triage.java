@@ -9,6 +9,7 @@ import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.TestedCause;
 import dev.ordeal.results.record.TriageNotes;
+import dev.ordeal.results.record.VersionsAlone;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
@@ -70,6 +71,10 @@ public final class Triage {
     static final TriageNotes OF_SERIAL_CHECK =
             new TriageNotes(false, "the serial check has named the call at which it happens");
 
+    /// Such a plan has nothing but its upgrade.
+    private static final TriageNotes OF_COMPARISON =
+            new TriageNotes(false, "its only fault is the upgrade");
+
     private final Path results;
     private final Cancellation interrupt;
     private final long startedNanos = System.nanoTime();
@@ -130,6 +135,17 @@ public final class Triage {
         if (plan.hasSerialEpisodes() && bug.check().equals(SerialCheck.NAME)) {
             return confirm(plan, bug, "", OF_SERIAL_CHECK::write)
                     .map(found -> identify(found, FaultKnowledge.CLASS));
+        }
+        if (plan.onlyComparesVersions()) {
+            return confirm(plan, bug, "", OF_COMPARISON::write)
+                    .map(found ->
+                            identify(
+                                    found,
+                                    VersionsAlone.read(found.directory())
+                                                    .filter(VersionsAlone::needsUpgrade)
+                                                    .isPresent()
+                                            ? FaultKnowledge.CLASS
+                                            : FaultKnowledge.NO_CLASS));
         }
         Shrunk shrunk = shrinkIfPossible(plan, bug).orElse(null);
         Optional<Triaged> ofShrunk = shrunk == null ? Optional.empty() : conclude(shrunk, bug);
@@ -389,6 +405,7 @@ public final class Triage {
                 Session.begin(plan, results, prefix + plan.spec().title())
                         .ofSearch()
                         .repeating(judgement -> shownIn(judgement, plan, bug).isPresent())
+                        .withControlsUntil(interrupt)
                         .withProgress(listener::confirming);
         addNotes.accept(session.directory());
         TriageNotes.read(session.directory()).withCheck(bug.check()).write(session.directory());

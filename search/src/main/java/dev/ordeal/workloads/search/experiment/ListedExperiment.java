@@ -32,7 +32,9 @@ public record ListedExperiment(
         /// A fault at an event, in the first pass.
         FAULT,
         /// The same for the less promising combinations.
-        FURTHER_FAULT
+        FURTHER_FAULT,
+        /// A variant of the upgrade in one order, in which the two versions are compared.
+        UPGRADE
     }
 
     /// Several experiments together, or the results of two shards for one, have the last of their states in this order.

@@ -18,6 +18,7 @@ import dev.ordeal.workloads.search.application.Share;
 import dev.ordeal.workloads.search.application.Site;
 import dev.ordeal.workloads.search.application.Survey;
 import dev.ordeal.workloads.search.coverage.Candidate;
+import dev.ordeal.workloads.search.experiment.Account;
 import dev.ordeal.workloads.search.experiment.ExperimentList;
 import dev.ordeal.workloads.search.experiment.ListedExperiment;
 import dev.ordeal.workloads.search.serial.SerialLesson;
@@ -34,7 +35,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Shares the tries of an application between the [serial check][SerialSearch], the episodes of the [Passes], and [Crowds]. A load that has
-/// no episodes, such as test commands, gets crowds in place of the passes.
+/// no episodes, such as test commands, gets crowds in place of the passes. A search of an upgrade has only crowds, and the comparisons of [UpgradePlans].
 final class ApplicationPlanner {
     private static final int TRIES_PER_CROWD_IN_FIRST_PASS = 4;
 
@@ -47,6 +48,8 @@ final class ApplicationPlanner {
     /// Roughly what a serial try costs, in starts of the system. The tries between them get no more, so that both have half of the budget.
     private static final int STARTS_PER_SERIAL_TRY = 3;
 
+    private static final int TRIES_PER_LATER_COMPARISON = 6;
+
     /// What a try does.
     private sealed interface Assignment {}
 
@@ -55,6 +58,8 @@ final class ApplicationPlanner {
     private record OfSerialCheck(SerialSearch.Turn turn) implements Assignment {}
 
     private record OfCrowd(Crowds.Crowd crowd) implements Assignment {}
+
+    private record OfUpgrade(UpgradePlans plans, int number) implements Assignment {}
 
     private enum Other implements Assignment {
         SURVEY,
@@ -79,6 +84,11 @@ final class ApplicationPlanner {
     private @Nullable Profile profile;
 
     private @Nullable Passes passes;
+
+    /// Null unless the search compares two versions.
+    private final @Nullable UpgradePlans upgrades;
+
+    private int comparisons;
     private int turns;
     private int finishedSerialTries;
 
@@ -102,10 +112,22 @@ final class ApplicationPlanner {
         if (hasEpisodes()) {
             list.awaitSurvey(ListedExperiment.Kind.FAULT);
         }
+        upgrades =
+                UpgradePlans.of(space).filter(plans -> plans.listedComparisons() > 0).orElse(null);
+        if (space.base().upgradeFrom() != null && space.base().finalChecks().serial() != null) {
+            list.remark(
+                    Account.Topic.LEFT_OUT,
+                    "the serial check, which needs a search without --upgrade-from");
+        }
     }
 
     /// Assigns the first generation, and returns its size. Serial tries skip the user's checks, so the survey that evaluates them comes first.
     int assignSurveys() {
+        while (upgrades != null && comparisons < upgrades.listedComparisons()) {
+            String name = upgrades.nameOf(comparisons);
+            list.add(name, ListedExperiment.Kind.UPGRADE, name, List.of());
+            assignments.add(new OfUpgrade(upgrades, comparisons++));
+        }
         if (!hasSerialTurn() || !space.ownChecks().isEmpty()) {
             assignments.add(Other.SURVEY);
         }
@@ -118,6 +140,10 @@ final class ApplicationPlanner {
     /// Puts a try of an earlier release before the surveys.
     void insertUnknownTry() {
         assignments.addFirst(Other.UNKNOWN);
+    }
+
+    boolean isSurvey(int index) {
+        return assignments.get(index) == Other.SURVEY;
     }
 
     private boolean hasSerialTurn() {
@@ -152,6 +178,7 @@ final class ApplicationPlanner {
     /// The options that shape a crowd also ask for one.
     private boolean hasEpisodes() {
         return space.base().workload().name().equals(OwnLoad.OPERATIONS)
+                && space.base().upgradeFrom() == null
                 && Collections.disjoint(
                         space.fixed(),
                         Set.of(Space.Part.TIME, Space.Part.RATE, Space.Part.CLIENTS));
@@ -167,6 +194,14 @@ final class ApplicationPlanner {
         if (serial != null && assignment instanceof OfSerialCheck(var turn)) {
             serial.learn(turn, seen.serialLesson());
             finishedSerialTries++;
+            return List.of();
+        }
+        if (assignment instanceof OfUpgrade(var plans, int number)) {
+            if (hasVerdict) {
+                list.countRun(plans.nameOf(number), seen.result() == ExitCode.VIOLATED);
+            } else {
+                list.markNotComparable(plans.nameOf(number), seen.sentence());
+            }
             return List.of();
         }
         if (assignment instanceof OfCrowd && hasVerdict) {
@@ -214,7 +249,7 @@ final class ApplicationPlanner {
     /// Takes a try of the generation that is over.
     void learn(int index, Observation seen) {
         Measurements measured = seen.measurements();
-        if (measured == null) {
+        if (measured == null || assignments.get(index) instanceof OfUpgrade) {
             return;
         }
         crowds.learn(assignments.get(index) instanceof OfCrowd(var crowd) ? crowd : null, seen);
@@ -243,6 +278,9 @@ final class ApplicationPlanner {
                 break;
             } else if (endsGeneration(index - first)) {
                 break;
+            } else if (upgrades != null
+                    && (faults.isEmpty() || ++turns % TRIES_PER_LATER_COMPARISON == 0)) {
+                assignments.add(new OfUpgrade(upgrades, comparisons++));
             } else if (passes != null) {
                 assignments.add(assign(passes, rng));
             } else {
@@ -296,6 +334,9 @@ final class ApplicationPlanner {
         }
         if (assignment instanceof OfSerialCheck(var turn)) {
             return Optional.of(whole(planOf(turn)));
+        }
+        if (assignment instanceof OfUpgrade(var plans, int number)) {
+            return Optional.of(whole(plans.comparison(swarm.calmSupply(), number)));
         }
         if (assignment instanceof OfPass(var turn)) {
             return Optional.of(whole(episodes(turn, rng)));

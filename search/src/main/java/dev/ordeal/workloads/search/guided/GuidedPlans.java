@@ -78,8 +78,7 @@ final class GuidedPlans implements PlanSource {
 
     @Override
     public Scenario plan(long index) {
-        return Patience.inTry(
-                index, planner.draw(Math.toIntExact(index)).scenario().withRules(rules));
+        return Patience.inTry(index, planner.plan(Math.toIntExact(index)).withRules(rules));
     }
 
     CoverageDelta delta(Observation ofNextTry) {
@@ -195,6 +194,7 @@ final class GuidedPlans implements PlanSource {
                 .forEach((feature, nanos) -> {
                     if (plan != null
                             && plan.whole().plan().episodes().isEmpty()
+                            && !plan.whole().onlyComparesVersions()
                             && nanos != Features.NO_TIME) {
                         entries.add(new Corpus.Entry(feature, nanos, plan));
                     }

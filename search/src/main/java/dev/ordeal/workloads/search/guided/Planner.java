@@ -126,6 +126,18 @@ final class Planner {
                 });
     }
 
+    /// What a try runs: its [drawn][#draw] plan, with an upgrade if the search has an old version.
+    Scenario plan(int index) {
+        Candidate drawn = draw(index);
+        boolean isSurvey = application == null ? index < surveys() : application.isSurvey(index);
+        return UpgradePlans.of(space)
+                .map(upgrades ->
+                        isSurvey
+                                ? upgrades.survey(drawn.scenario())
+                                : upgrades.addTo(drawn, index - surveys()))
+                .orElseGet(drawn::scenario);
+    }
+
     Candidate draw(int index) {
         Rng rng = Rng.of(space.base().seed(), index);
         if (application != null) {

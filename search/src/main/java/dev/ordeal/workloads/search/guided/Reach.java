@@ -2,6 +2,7 @@ package dev.ordeal.workloads.search.guided;
 
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.strategy.EventCatalog;
@@ -41,6 +42,9 @@ public record Reach(
                         : space.around().spec().faults()) {
             Feature effect = Feature.ofFault(fault.kind(), fault.variant());
             faults.put(effect.subject(), seen.contains(effect));
+        }
+        if (space.base().upgradeFrom() != null) {
+            faults.put(Upgrade.KIND, seen.contains(Feature.ofFault(Upgrade.KIND, "")));
         }
         SortedMap<String, Boolean> expected = new TreeMap<>();
         subjects(seen, Feature.Kind.EXPECTED)

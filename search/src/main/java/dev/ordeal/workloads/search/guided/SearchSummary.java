@@ -3,6 +3,7 @@ package dev.ordeal.workloads.search.guided;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.search.Tally;
 import dev.ordeal.workloads.search.Tally.Conclusion;
@@ -188,6 +189,9 @@ public record SearchSummary(
     private Optional<String> whatWasNotExercised() {
         if (whyUnaccounted().isPresent()) {
             return whyUnaccounted();
+        }
+        if (!reach.faults().getOrDefault(Upgrade.KIND, true)) {
+            return Optional.of("no try has upgraded a node");
         }
         if (!reach.faults().isEmpty() && !reach.faults().containsValue(true)) {
             return Optional.of("no fault took effect");

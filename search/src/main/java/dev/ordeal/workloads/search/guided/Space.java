@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
@@ -81,7 +82,8 @@ public record Space(
     boolean checksSerially() {
         return base.finalChecks().serialCheck().isPresent()
                 && !rules.ignoredChecks().contains(SerialCheck.NAME)
-                && around == null;
+                && around == null
+                && base.upgradeFrom() == null;
     }
 
     /// The checks that the user has written, and does not ignore.
@@ -118,9 +120,11 @@ public record Space(
         return Stream.concat(Stream.of(base.nodes()), others).toList();
     }
 
-    /// The faults that mean something with this number of nodes.
+    /// The faults that mean something with this number of nodes, but for the [upgrade][UpgradePlans].
     List<Fault> faults(int nodes) {
-        return base.faults().stream().filter(fault -> nodes > 1 || !needsOthers(fault)).toList();
+        return Upgrade.excludedFrom(base.faults()).stream()
+                .filter(fault -> nodes > 1 || !needsOthers(fault))
+                .toList();
     }
 
     /// What the cluster could inject but no try may have, as `tolerates` names it: a kind, a variant, or a kind at one service.

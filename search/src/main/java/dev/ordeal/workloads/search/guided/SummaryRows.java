@@ -25,7 +25,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
     static final int MAX_ON_SCREEN = 3;
     private static final int MAX_NAMES = 8;
     private static final List<Kind> KINDS =
-            List.of(Kind.RACE, Kind.RETRY, Kind.COMPARED_FAULT, Kind.FAULT);
+            List.of(Kind.UPGRADE, Kind.RACE, Kind.RETRY, Kind.COMPARED_FAULT, Kind.FAULT);
 
     List<String> lines() {
         List<String> lines = new ArrayList<>();
@@ -104,6 +104,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
 
     static String heading(Kind kind) {
         return switch (kind) {
+            case UPGRADE -> "Compared upgrades";
             case RACE -> "Races";
             case RETRY -> "Retries";
             case COMPARED_FAULT -> "Compared faults";
