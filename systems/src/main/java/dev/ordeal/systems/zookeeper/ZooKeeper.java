@@ -14,6 +14,7 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.embedded.JavaSystem;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -40,7 +41,11 @@ public final class ZooKeeper extends JavaSystem implements Leadership, SelfConta
     private SortedMap<String, String> drawn = new TreeMap<>();
 
     public ZooKeeper() {
-        super("zookeeper", List.of("3.9.4", "3.10.0", "3.9.3", "3.9.2", "3.9.1", "3.6.3", "3.6.2"));
+        super(
+                "zookeeper",
+                List.of(
+                        "3.9.4", "3.10.0", "3.9.3", "3.9.2", "3.9.1", "3.6.3", "3.6.2", "3.5.7",
+                        "3.5.6", "3.4.14"));
         ports = List.of(new Port(CLIENT, 2181), new Port(PEER, 2888), new Port(ELECTION, 3888));
         mode(SYNC_READS, "a read follows a sync, which asks no quorum");
         mode(
@@ -81,7 +86,12 @@ public final class ZooKeeper extends JavaSystem implements Leadership, SelfConta
             settings += "server.%s=%s:%s\n".formatted(number(node, member), peer, election);
         }
         String main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
-        return java(node, List.of(main, node.directory().resolve("zoo.cfg").toString()))
+        List<String> arguments =
+                new ArrayList<>(List.of(main, node.directory().resolve("zoo.cfg").toString()));
+        if (version.matches("3\\.[45]\\..*")) {
+            arguments.addFirst("-Dzookeeper.jmx.log4j.disable=true"); // They would need Log4j 1.
+        }
+        return java(node, arguments)
                 .file("zoo.cfg", settings)
                 .file("data/myid", Integer.toString(number(node, node.id())));
     }
