@@ -18,6 +18,15 @@ campaigns:
     clients: 60
     time: 40s
     weight: 3
+  upgrade:               # from 0.3.0, which needs a clone with its history
+    run: [register, append]
+    cluster: docker
+    upgrade-from: "2361dd8d3990ea5187fd90dc965a759dc7daa7e7"
+    faults: "partition,kill"
+    nodes: 3
+    rate: 50
+    clients: 60
+    time: 40s
   processes:
     run: [register, append]
     cluster: process

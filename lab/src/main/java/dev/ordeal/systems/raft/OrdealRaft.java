@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ArchivedClasses;
+import dev.ordeal.nemesis.system.BuiltFromSources;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.ClockReading;
 import dev.ordeal.nemesis.system.ContainerImage;
@@ -46,6 +47,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +80,7 @@ public record OrdealRaft(
                 ElectionTimeouts,
                 DurableFiles,
                 ContainerImage,
+                BuiltFromSources,
                 RepeatedRequests {
     /// The name of the port for administrators.
     private static final String ADMIN = "admin";
@@ -117,8 +120,27 @@ public record OrdealRaft(
     /// The folder in which the build of this module left the context of an image. The image of `node` is the product. That of
     /// `lab` has one more jar, and only it can have planted bugs.
     private static Path image(String module) {
-        return Path.of(System.getProperty("ordeal.home", ""), module, "target", "image")
-                .toAbsolutePath();
+        return home().resolve(module).resolve("target/image");
+    }
+
+    private static Path home() {
+        return Path.of(System.getProperty("ordeal.home", "")).toAbsolutePath().normalize();
+    }
+
+    @Override
+    public Path sources() {
+        return home();
+    }
+
+    @Override
+    public void build(Path checkout, Consumer<String> notes) throws IOException {
+        new RevisionBuild(checkout).run(notes);
+    }
+
+    /// Only today's version has a planted bug.
+    @Override
+    public TestedSystem builtIn(Path checkout) {
+        return withBug(null).withImageFolder(new RevisionBuild(checkout).image());
     }
 
     /// The same service with this bug in every node, and with the image that has planted bugs.
@@ -303,7 +325,10 @@ public record OrdealRaft(
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvm);
         command.add("-cp");
-        command.add(absolute(System.getProperty("java.class.path")));
+        command.add(
+                RevisionBuild.hasMade(imageFolder)
+                        ? imageFolder.resolve("lib") + "/*"
+                        : absolute(System.getProperty("java.class.path")));
 
         return command;
     }

@@ -38,6 +38,7 @@ public final class CacheCommand extends OrdealCommand {
         IMAGES("unpacked images"),
         SYSTEMS("downloaded systems and drivers"),
         VIRTUAL("instrumented classes"),
+        REVISIONS("old revisions, for upgrades"),
         CLASSES("class archives");
 
         private final String contents;

@@ -164,6 +164,7 @@ public final class ExploreCommand extends OrdealCommand {
             return elsewhere.get();
         }
         PrintWriter messages = record.messages();
+        UpgradeOption.prepare(space.base(), messages);
         KnownBugs known = new KnownBugs(knownIds);
         SearchSummary summary;
         try (Journal journal = openJournal(space);

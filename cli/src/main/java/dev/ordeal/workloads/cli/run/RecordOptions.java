@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.cli.run;
 
+import dev.ordeal.nemesis.cluster.OldVersionException;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.InvalidSystemException;
@@ -154,6 +155,9 @@ final class RecordOptions {
             if (e instanceof WrongArgument
                     || Failure.unwrapped(e) instanceof InvalidSystemException) {
                 throw e; // Main reports a mistake of the user.
+            }
+            if (Failure.unwrapped(e) instanceof OldVersionException missing) {
+                throw missing;
             }
             // If nothing was started, the folder with the log is gone.
             Path log = session.directory().toolLog();

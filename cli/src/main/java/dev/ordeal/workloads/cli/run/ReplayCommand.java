@@ -4,6 +4,7 @@ import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.DiskKind;
+import dev.ordeal.nemesis.cluster.OldVersionException;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.jvm.NodeVisit;
 import dev.ordeal.nemesis.simulated.Conditions;
@@ -26,6 +27,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
+import dev.ordeal.workloads.session.OldSystems;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.ReplayComparison;
 import java.io.IOException;
@@ -118,6 +120,15 @@ public final class ReplayCommand extends OrdealCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        try {
+            return replay();
+        } catch (OldVersionException e) {
+            record.messages().println("UNDECIDED: " + e.getMessage());
+            return ExitCode.UNDECIDED.number();
+        }
+    }
+
+    private int replay() throws IOException, InterruptedException {
         WrongArgument.when(
                 exec == null
                         ? !command.isEmpty()
@@ -163,6 +174,7 @@ public final class ReplayCommand extends OrdealCommand {
             record.messages()
                     .println("not repeated: the strict disk, which needs --cluster virtual");
         }
+        OldSystems.prepare(scenario.spec(), record.messages()::println);
         Optional<RunDirectory> original = Plans.runOf(plan);
         if (exec != null && at != null) {
             BinaryOutput root = (BinaryOutput) commandLine().getCommandSpec().root().userObject();

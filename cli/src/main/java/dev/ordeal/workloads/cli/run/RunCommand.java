@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.sim.SimulatedCluster;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystem;
@@ -11,6 +12,7 @@ import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.CallsOutside;
+import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
@@ -140,6 +142,7 @@ public final class RunCommand extends OrdealCommand {
                 "partition: one, leader, halves, majority-ring, one-way",
                 "kill: one, leader, minority, all (a process crash)",
                 "stop: one, leader, all, rolling (SIGTERM, then a restart)",
+                "upgrade: rolling, all; only if named: rollback (they need --upgrade-from)",
                 "pause: one, leader",
                 "gc-pause: one, leader",
                 "outside: lost, late, 429, 503 (for the stubs in ordeal.yaml)",
@@ -153,7 +156,7 @@ public final class RunCommand extends OrdealCommand {
                 "power: one, leader, minority, all (a power failure, which loses unsynced writes; on real nodes, it needs root)",
                 "clock: fast, slow, jump, freeze; only if named: back, far-ahead, far-back; each also for the leader: leader-fast, …",
                 "tcp: split, small-buffers, break, forget; and power:silent (they need --cluster virtual or one-jvm)",
-                "--cluster sim supports all of these except outside, throttled, reset, disk:fail, file, tcp, power:silent, and the clock faults that must be named."
+                "--cluster sim supports all of these except upgrade, outside, throttled, reset, disk:fail, file, tcp, power:silent, and the clock faults that must be named."
             })
     private String faults = "none";
 
@@ -253,6 +256,8 @@ public final class RunCommand extends OrdealCommand {
                     "Plant this bug in every node, for systems with planted bugs such as ordeal-raft. An unknown ID lists them.")
     private @Nullable String bug;
 
+    @Mixin private UpgradeOption upgrade;
+
     @Mixin private DiskOption disk;
     @Mixin private SystemOptions systemOptions;
 
@@ -289,6 +294,7 @@ public final class RunCommand extends OrdealCommand {
                 keepGoing || shard.isGiven() || master.isGiven(),
                 "--keep-going, --shard and --master are for several runs: add --seeds 1..20");
         RunSpec spec = spec();
+        UpgradeOption.prepare(spec, record.messages());
         return record.carryOut(scenario(spec), repeat(spec), RunCommand::requireFaults);
     }
 
@@ -299,6 +305,7 @@ public final class RunCommand extends OrdealCommand {
         if (elsewhere.isPresent()) {
             return elsewhere.get();
         }
+        UpgradeOption.prepare(first, record.messages());
         Seeds ofShard = shard.of(range, Seeds::of);
         SeveralRuns runs = new SeveralRuns(record, this, keepGoing);
         Campaign machines = master.isGiven() ? master.machines() : null;
@@ -384,7 +391,9 @@ public final class RunCommand extends OrdealCommand {
 
     private ClusterKind cluster(String systemName, TestedSystem tested) {
         if (!commandLine().getParseResult().hasMatchedOption("--cluster")) {
-            return defaultCluster(tested);
+            return upgrade.isGiven() && tested.inVirtualTime() instanceof FromImages
+                    ? ClusterKind.VIRTUAL
+                    : defaultCluster(tested);
         }
         if (cluster.equals(Clusters.AUTO) && !CallsOutside.of(tested).isEmpty()) {
             return ClusterKind.VIRTUAL;
@@ -434,21 +443,26 @@ public final class RunCommand extends OrdealCommand {
             Services services = running.services(running.usualNodes());
             List<Fault> possible =
                     possible(kind, systemName, Faults.parse(faults, fault -> true, services));
-            return new RunSpec(
-                    chosenWorkload,
-                    systemName,
+            RunSpec calm =
+                    new RunSpec(
+                            chosenWorkload,
+                            systemName,
+                            List.of(),
+                            time,
+                            chosenSeed,
+                            nodes == null ? running.usualNodes() : nodes,
+                            clients,
+                            rate,
+                            keys,
+                            timeout,
+                            kind,
+                            bug,
+                            options,
+                            stopOnViolation);
+            return upgrade.apply(
+                    calm,
                     Faults.parse(faults, possible::contains, services),
-                    time,
-                    chosenSeed,
-                    nodes == null ? running.usualNodes() : nodes,
-                    clients,
-                    rate,
-                    keys,
-                    timeout,
-                    kind,
-                    bug,
-                    options,
-                    stopOnViolation);
+                    List.of(new Upgrade(Upgrade.Style.ROLLING)));
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.cli.run;
 
+import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -22,6 +23,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The options of `run` that narrow a search.
@@ -111,6 +113,8 @@ final class SpaceOptions {
             description = "Plant this bug in every node of ordeal-raft.")
     private @Nullable String bug;
 
+    @Mixin private UpgradeOption upgrade;
+
     @Option(names = "--cluster", hidden = true)
     private String cluster = ClusterKind.VIRTUAL.toString();
 
@@ -155,10 +159,12 @@ final class SpaceOptions {
                             systemOptions.chosen(tested),
                             false);
             RunSpec base =
-                    calm.with(
+                    upgrade.apply(
+                            calm,
                             faults == null
                                     ? Space.defaultFaults(calm)
-                                    : Tolerance.parse(faults, calm));
+                                    : Tolerance.parse(faults, calm),
+                            Upgrade.usual());
             LiveClusters.requireFaults(base);
             Scenario finding = finding(base);
             return new Space(
