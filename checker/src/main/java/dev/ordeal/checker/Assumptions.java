@@ -82,8 +82,12 @@ final class Assumptions {
         if (reasons.isEmpty()) {
             answers.shortcoming().ifPresent(reasons::add);
         }
-        // Each episode proves its own recovery.
-        return episodes.isEmpty() && !answers.endsAtOutage()
+        // Each episode proves its own recovery, and a comparison of versions has no load but its
+        // own.
+        boolean onlyCompares =
+                load.filter(ended -> ended.arrivals() == 0).isPresent()
+                        && !VersionChange.allIn(history).isEmpty();
+        return episodes.isEmpty() && !onlyCompares && !answers.endsAtOutage()
                 ? finding(reasons, Silences.of(run, periods))
                 : finding(reasons);
     }
