@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.plan;
 
 import dev.ordeal.nemesis.NodeId;
-import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.DiskFailure;
 import dev.ordeal.nemesis.fault.Injection;
@@ -91,44 +90,6 @@ final class RealTimeSpacing {
                             && turn.round > ROUNDS_WITHOUT_OVERLAP;
         }
         return strikes;
-    }
-
-    /// Gives each partition the clock strike that is nearest to it, with the same time and duration. A wrong clock does harm mostly while
-    /// its node is cut off, and so few strikes would seldom meet by chance. Clock strikes that would overlap with these are dropped.
-    static List<Strike> withClocksAtPartitions(List<Strike> background, List<Strike> foreground) {
-        List<Strike> unmoved = new ArrayList<>(background);
-        List<Strike> strikes = new ArrayList<>();
-        for (Strike partition : foreground) {
-            Optional<Strike> nearest =
-                    unmoved.stream()
-                            .filter(RealTimeSpacing::isOfClock)
-                            .min(
-                                    Comparator.comparingLong(strike ->
-                                            Math.abs(strike.atNanos() - partition.atNanos())));
-            if (nearest.isPresent() && partition.fault().needs().contains(Control.CUT)) {
-                Strike clock = nearest.get();
-                unmoved.remove(clock);
-                strikes.add(
-                        new Strike(
-                                clock.id(),
-                                partition.atNanos(),
-                                partition.durationNanos(),
-                                clock.fault(),
-                                clock.choice()));
-            }
-        }
-        unmoved.removeIf(strike ->
-                isOfClock(strike)
-                        && strikes.stream()
-                                .anyMatch(moved ->
-                                        moved.atNanos() < strike.endNanos()
-                                                && strike.atNanos() < moved.endNanos()));
-        strikes.addAll(unmoved);
-        return strikes;
-    }
-
-    private static boolean isOfClock(Strike strike) {
-        return strike.fault().needs().contains(Control.CLOCK);
     }
 
     /// Restarts come last in the first round, so that a slow one cannot keep another kind from its first strike.

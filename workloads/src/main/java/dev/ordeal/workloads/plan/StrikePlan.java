@@ -34,7 +34,8 @@ import java.util.stream.Stream;
 ///
 /// If the [FaultPace] says so, the first succession is a rolling laggard instead ([#inTurn]).
 ///
-/// Nodes that run in real time cannot keep up with that. At the usual pace, they get fewer strikes: see [RealTimeSpacing].
+/// Nodes that run in real time cannot keep up with that. At the usual pace, they get fewer strikes: see [RealTimeSpacing] and
+/// [ClockPairing].
 record StrikePlan(RunSpec spec, FaultPace pace) {
     private static final long MILLI = 1_000_000L;
 
@@ -73,11 +74,10 @@ record StrikePlan(RunSpec spec, FaultPace pace) {
             RandomGenerator random, RandomGenerator background, RandomGenerator overlapping) {
         boolean overlaps = overlapping.nextInt(RUNS_PER_OVERLAPPING) == 0;
         RealTimeSpacing spacing = new RealTimeSpacing(spec, endOfStrikes(), overlapping);
-        List<Strike> strikes = new ArrayList<>(spacing.spread(strikes(false, random), overlaps));
-        strikes.addAll(
-                RealTimeSpacing.withClocksAtPartitions(
-                        spacing.spread(strikes(true, background), false), strikes));
-        return strikes;
+        return new ClockPairing(spec.services().nodes().stream().sorted().toList())
+                .paired(
+                        spacing.spread(strikes(false, random), overlaps),
+                        spacing.spread(strikes(true, background), false));
     }
 
     private List<Strike> dense(

@@ -2,10 +2,14 @@ package dev.ordeal.workloads.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -64,6 +68,35 @@ final class RealTimeSpacingTest {
                     .hasSize(Math.min(partitions.size(), clocks.size()))
                     .hasSizeGreaterThan(10);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "partition:one,partition:one-way,clock:slow",
+                "partition:leader,partition:one,clock"
+            })
+    void theWrongClockIsThatOfTheIsolatedNode(String faults) {
+        for (List<Strike> plan : plans(faults, 120)) {
+            // Towards the end, the clock strikes with the right aim may be used up.
+            for (Strike partition : ofKind("partition", plan).subList(0, 20)) {
+                assertThat(ofKind("clock", plan))
+                        .filteredOn(clock -> clock.choice() == partition.choice())
+                        .flatMap(clock -> injection(clock).nodes())
+                        .singleElement()
+                        .matches(injection(partition)::centresOn);
+            }
+        }
+    }
+
+    private static Injection injection(Strike strike) {
+        List<NodeId> nodes = NodeId.first(5);
+        return strike.fault()
+                .aim(nodes, Optional.of(nodes.get(2)), new SplittableRandom(strike.choice()))
+                .orElseThrow()
+                .steps()
+                .getFirst()
+                .injection();
     }
 
     private static List<Strike> ofKind(String kind, List<Strike> plan) {
