@@ -48,6 +48,7 @@ final class Clients implements AutoCloseable {
     private final RunSpec spec;
     private final Cluster cluster;
     private final int mostOpen;
+    private final boolean probesLeases;
     private final List<NodeId> nodes;
     private final List<ClientSlot> slots = new ArrayList<>();
 
@@ -90,6 +91,7 @@ final class Clients implements AutoCloseable {
         boolean usesTemplates = spec.workload().own().filter(OwnLoad::usesTemplates).isPresent();
         this.nodes = usesTemplates ? cluster.nodes() : cluster.clientNodes();
         this.cluster = cluster;
+        this.probesLeases = spec.cluster().isRealTime() && spec.workload().own().isEmpty();
         this.mostOpen =
                 spec.workload()
                         .own()
@@ -180,11 +182,17 @@ final class Clients implements AutoCloseable {
             ClientSlot slot = slots.get(other);
             if (slot.free()
                     && spec.onlyReads(other, nodes.size()) == onlyReads
+                    && (onlyReads || !isReserved(slot, operation))
                     && cluster.serves(slot.node(), operation.f())) {
                 return Optional.of(slot);
             }
         }
         return Optional.empty();
+    }
+
+    private boolean isReserved(ClientSlot slot, Operation operation) {
+        return probesLeases
+                && !recorder.leaseProbe.admits(slot.node(), operation, scheduler.nanos());
     }
 
     /// The slot that a client of episodes has at a node that serves the operation, free or not.
@@ -244,6 +252,7 @@ final class Clients implements AutoCloseable {
         Optional<OperationId> id = connection.identify(operation);
         Call call = new Call(slot, slot.process(), operation, scheduler.nanos(), id, again, then);
         open.add(call);
+        recorder.leaseProbe.noteBegun(slot.node(), operation, call.beganNanos);
         recorder.invoke(call.process, operation, slot.node().name(), id);
         Consumer<Completion> onOutcome = outcome -> end(call, outcome);
         Consumer<Completion> onAnswer =
@@ -311,6 +320,25 @@ final class Clients implements AutoCloseable {
         call.then.accept(result);
         if (completion instanceof Completion.Ok done) {
             spec.workload().then(call.operation, done).ifPresent(next -> followUp(call.slot, next));
+            if (probesLeases) {
+                recorder.leaseProbe.noteAcknowledged(
+                        call.slot.node(), call.operation, call.beganNanos);
+                recorder.leaseProbe.dueReadBack().ifPresent(this::readBack);
+            }
+        }
+    }
+
+    private void readBack(LeaseProbe.ReadBack due) {
+        Optional<ClientSlot> client = freeAt(due.node());
+        Optional<Operation> read =
+                spec.workload().keys(due.change()).stream()
+                        .findFirst()
+                        .flatMap(spec.workload()::read)
+                        .filter(Operation::reads)
+                        .filter(operation -> cluster.serves(due.node(), operation.f()));
+        if (client.isPresent() && read.isPresent()) {
+            recorder.leaseProbe.noteReadBack();
+            begin(client.get(), read.get(), completion -> {});
         }
     }
 

@@ -39,6 +39,9 @@ final class Recorder {
     /// Follows the acknowledged operations.
     final Roles roles = new Roles();
 
+    /// Follows the faults in force.
+    final LeaseProbe leaseProbe = new LeaseProbe();
+
     private final HistoryLog history;
     private final Scheduler scheduler;
     private final long originNanos;
@@ -188,6 +191,7 @@ final class Recorder {
                 directions(injection instanceof Injection.Impaired it ? it.links() : Set.of());
         List<String> nodes = names(injection.nodes());
         nemesis(new FaultInjected(now(), fault(strike), nodes, cut, impaired));
+        leaseProbe.noteStruck(strike, injection, scheduler.nanos());
     }
 
     private static List<NemesisEvent.Direction> directions(Collection<Link> links) {
@@ -202,6 +206,7 @@ final class Recorder {
     /// @param back the affected nodes that work again
     void lifted(Strike strike, Collection<NodeId> back) {
         nemesis(new NemesisEvent.FaultLifted(now(), fault(strike), names(back)));
+        leaseProbe.noteLifted(strike);
     }
 
     private static List<String> names(Collection<NodeId> nodes) {
