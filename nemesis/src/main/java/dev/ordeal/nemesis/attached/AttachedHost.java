@@ -108,7 +108,9 @@ final class AttachedHost extends PublishedHost<String> {
         }
         makeDirectory(node);
         locate(node);
-        if (life(node) == Life.DEAD && whyNot(Control.KILL).isEmpty()) {
+        Life life = life(node);
+        started.put(node, system.startedAt(node));
+        if (life == Life.DEAD && whyNot(Control.KILL).isEmpty()) {
             spec.notes().accept(node + " does not run: starting it");
         }
     }
@@ -116,8 +118,6 @@ final class AttachedHost extends PublishedHost<String> {
     /// A restarted container may have other addresses.
     private void locate(NodeId node) {
         published.put(node, ask(() -> system.addresses(node)));
-        var unused = life(node);
-        started.put(node, system.startedAt(node));
     }
 
     /// A container loses its helper when it ends. One that exits right after its start has neither addresses nor a helper, and is left to
@@ -127,6 +127,7 @@ final class AttachedHost extends PublishedHost<String> {
         String startedAt = system.startedAt(node);
         try {
             locate(node);
+            started.put(node, startedAt);
             if (containers != null) {
                 String container = ask(() -> ((InContainers) system).container(node));
                 containers.started(node, container, address -> true);

@@ -247,12 +247,12 @@ final class AttachedHostTest {
                 .containsExactly("n1 ended by itself: something started it again");
     }
 
-    /// Whether they run is asked three times before Ordeal takes them over.
+    /// Whether they run is asked twice before Ordeal takes them over.
     @Test
     void aNodeThatEndsBeforeTheRunHasBegunIsReported() {
         List<NodeFailed> failures = new ArrayList<>();
         EventLoop loop = new EventLoop();
-        system.questionsToEnd = 4;
+        system.questionsToEnd = 3;
         try (LiveCluster cluster =
                 AttachedCluster.create(new ClusterSpec(2, folder, system), loop)) {
             cluster.onNodeFailure(failures::add);
