@@ -1,8 +1,18 @@
 package dev.ordeal.workloads.regression;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.Primary;
+import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.virtual.world.ProgramTimers;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Specs;
+import dev.ordeal.workloads.sim.Simulation;
+import java.time.Duration;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +35,18 @@ final class LongFaultsTest {
                 .map(nanos -> nanos / SECOND)
                 .containsExactly(660L, 33L, 1L);
         assertThat(faults.limitInWords()).contains("no fault outlasted the timer of", "in web");
+    }
+
+    @Test
+    void aLengthenedStrikeKeepsItsRole() {
+        Primary role = new Primary("n1", List.of("n1", "n2"), List.of("n3"), List.of("write"));
+        RunSpec spec = Specs.ofRegisters("etcd", 3).withTime(Duration.ofSeconds(9));
+        Strike strike = new Strike(1, SECOND, SECOND, Faults.named("pause one"), 1).following(role);
+        Scenario plan = Scenario.of(spec, Simulation.calm(spec)).withStrikes(List.of(strike));
+
+        assertThat(LongFaults.lengthened(plan, 1, 0, 30 * SECOND, /* isLate= */ false).strikes())
+                .extracting(Strike::durationNanos, Strike::primary)
+                .containsExactly(tuple(30 * SECOND, role));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.Primary;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
@@ -39,6 +40,17 @@ final class EndingsTest {
                                 .withSpeeds(10, 20)
                                 .withLaterRounds(List.of(new Timing.Round(5 * SECOND, 30, 40))));
         assertThat(Endings.ofLastRound(oneRound)).isEmpty();
+    }
+
+    @Test
+    void aMovedStrikeKeepsItsRole() {
+        Primary role = new Primary("n1", List.of("n1", "n2"), List.of("n3"), List.of("write"));
+        RunSpec spec = Specs.ofRegisters("etcd", 3).withTime(Duration.ofSeconds(9));
+        List<Strike> strikes = List.of(pause(1, 5 * SECOND).following(role));
+        Scenario plan = Scenario.of(spec, Simulation.calm(spec)).withStrikes(strikes);
+
+        assertThat(Endings.from(3 * SECOND, plan, strikes).strikes())
+                .containsExactly(pause(1, 2 * SECOND).following(role));
     }
 
     private static Strike pause(int id, long atNanos) {
