@@ -4,7 +4,6 @@ import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// What the argument of a request of the serial check says about how to send it. Other operations have no such marks.
@@ -20,10 +19,7 @@ record SerialMarks(Operation operation, int step, int flowNumber, int user) {
     }
 
     private static int number(Operation operation, String name) {
-        return operation.argument() instanceof Map<?, ?> fields
-                        && fields.get(name) instanceof Number number
-                ? number.intValue()
-                : 0;
+        return SerialCheck.mark(operation.argument(), name);
     }
 
     boolean isOfFirstUser() {
