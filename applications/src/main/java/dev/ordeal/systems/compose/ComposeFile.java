@@ -340,7 +340,7 @@ public final class ComposeFile {
                 .map(key -> key.getKey() + " (" + String.join(", ", key.getValue()) + ")")
                 .reduce((one, other) -> one + "; " + other)
                 .map(keys ->
-                        "virtual time does not honour these parts of the compose file: " + keys);
+                        "the simulation does not honour these parts of the compose file: " + keys);
     }
 
     /// The TCP ports that have a fixed number on the engine's host.

@@ -263,7 +263,7 @@ final class LinuxHost extends VirtualHost {
         super.close();
         notes.addAbout(
                 unknownNames,
-                "virtual time has no outside network, so these names did not resolve: %s");
+                "the simulation has no outside network, so these names did not resolve: %s");
         stubs.close().forEach(notes::add);
         if (!started.isEmpty()) {
             writeUsedFiles();

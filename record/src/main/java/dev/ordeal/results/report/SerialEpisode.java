@@ -71,7 +71,7 @@ record SerialEpisode(
                             first);
         }
         boolean isSameKind = pair.getFirst().f().equals(pair.getLast().f());
-        return "It fails if %s runs while %s is held up %s. One after the other, it does not."
+        return "It fails if %s runs while %s is held back %s. One after the other, it does not."
                 .formatted(
                         (isSameKind ? "a second " : "") + code(pair.getLast().f()),
                         (purpose == Purpose.JOB_RACE ? "the job of " : "")

@@ -285,7 +285,7 @@ public record RunSpec(
         require(
                 cluster == ClusterKind.VIRTUAL || !(known instanceof FromImages),
                 known.name()
-                        + " runs its tests in images, which only virtual time does: use --cluster virtual");
+                        + " runs its tests in images, which only the simulation does: use --cluster virtual");
         require(
                 known instanceof Attached == (cluster == ClusterKind.ATTACH),
                 known instanceof Attached

@@ -54,7 +54,7 @@ record RealShrinking(Scenario given, Path results, int maxRuns, Duration time, P
             Optional<Confirmed> kept = shrunk.smallest();
             if (kept.isEmpty()) {
                 out.printf(
-                        "the violation did not show in %s of the whole plan, so nothing was shrunk. That does not prove that it is gone. In virtual time a seed repeats it every time: ordeal run … --cluster virtual --seeds 1..20%n",
+                        "the violation did not show in %s of the whole plan, so nothing was shrunk. That does not prove that it is gone. In simulation a seed repeats it every time: ordeal run … --cluster virtual --seeds 1..20%n",
                         tries(result.runs()));
                 return 0;
             }

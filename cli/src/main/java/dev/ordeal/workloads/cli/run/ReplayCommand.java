@@ -226,7 +226,7 @@ public final class ReplayCommand extends OrdealCommand {
                                         .map(TestedSystem::inVirtualTime)
                                         .orElse(null)
                                 instanceof FromImages,
-                "a compose file has different nodes in virtual time and in Docker, so a plan cannot move between them: use ordeal run");
+                "a compose file has different nodes in simulation and in Docker, so a plan cannot move between them: use ordeal run");
         return WrongArgument.ifRefused(() -> recorded.on(kind));
     }
 

@@ -43,7 +43,7 @@ final class SerialJobsIT {
 
         assertThat(faulty.ordeal(1, EXPLORE + "--faults hold --tries 6"))
                 .containsPattern("VIOLATED.*recall . send")
-                .contains("while the job of `send` is held up");
+                .contains("while the job of `send` is held back");
         faulty.ordeal(0, "keep DIR/results/latest DIR/kept.json");
         assertThat(parcels("none", operations).ordeal(0, RETEST)).contains("not found again");
     }

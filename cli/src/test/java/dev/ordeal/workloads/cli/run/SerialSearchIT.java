@@ -55,7 +55,7 @@ final class SerialSearchIT {
                         "accept: {redeem + redeem (distinct): answers}");
         assertThat(directory.resolve("results/latest/finding.md"))
                 .content()
-                .contains("It fails if a second `redeem` runs while the first is held up before")
+                .contains("It fails if a second `redeem` runs while the first is held back before")
                 .containsOnlyOnce("── a thread of api was stalled");
         assertThat(service.ordeal(1, "check DIR/results/latest")).contains(sentence);
         service.ordeal(0, "keep DIR/results/latest DIR/kept.json");

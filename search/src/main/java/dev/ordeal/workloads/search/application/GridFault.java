@@ -22,7 +22,7 @@ import java.util.Optional;
 /// The columns of the [Grid], mild ones first.
 @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
 public enum GridFault {
-    /// One request is held up for a moment, so that others overtake it.
+    /// One request is held back for a moment, so that others overtake it.
     OVERLAP(Stage.MILD, List.of("hold message", "starve thread"), CALL, DISK),
     SPLIT_WRITES(Stage.MILD, List.of("tcp split"), EVERYWHERE),
     SMALL_BUFFERS(Stage.MILD, List.of("tcp small-buffers"), EVERYWHERE),
