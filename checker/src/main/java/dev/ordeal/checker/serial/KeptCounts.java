@@ -4,6 +4,7 @@ import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.serial.VersionBatch.Stage;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,6 +47,7 @@ final class KeptCounts {
                     "the rows and calls of %s of %s batches, in which a request never succeeded"
                             .formatted(sent.size() - batches, sent.size()));
         }
+        Set<List<String>> damaged = new HashSet<>();
         for (String subject : afterOld.keySet()) {
             long added = growth(subject, beforeOld, afterOld);
             // What becomes fewer by itself is being cleaned up, or still being worked on.
@@ -56,7 +58,8 @@ final class KeptCounts {
                 compared.add(subject);
                 long expected = batches * added / VersionCheck.REFERENCES;
                 long found = growth(subject, beforeOld, atEnd);
-                if (found < expected) {
+                // A lost row is also missing in the count of each of its columns.
+                if (found < expected && damaged.add(List.of(subject.split("/", 3)).subList(0, 2))) {
                     run.addViolation(
                             "work lost in the upgrade",
                             subject,

@@ -295,15 +295,9 @@ public final class Runner {
                         .thenCompose(restarted ->
                                 endsWithLoad
                                         ? skipReads()
-                                        : awaitProgress()
-                                                .thenCompose(healed ->
-                                                        versions == null
-                                                                ? readBack()
-                                                                : versions.onNewVersion()
-                                                                        .thenAccept(
-                                                                                moreReads::addAll)
-                                                                        .thenCompose(compared ->
-                                                                                readBack())))
+                                        : compareVersions()
+                                                .thenCompose(compared -> awaitProgress())
+                                                .thenCompose(healed -> readBack()))
                         .thenCompose(
                                 read -> probes == null ? completedFuture(null) : probes.probeKeys())
                         .thenCompose(read -> agree(scheduler.nanos() + healingNanos()))
@@ -719,6 +713,13 @@ public final class Runner {
                         ? demands.ofKinds(began, phase != RunPhase.START)::advance
                         : demands.round(began, began + readsFirstNanos)::advance;
         return until(isOver, () -> round.test(scheduler.nanos()));
+    }
+
+    /// It comes before the requests that test the progress, since their rows would be counted too.
+    private CompletableFuture<Void> compareVersions() {
+        return versions == null
+                ? completedFuture(null)
+                : versions.onNewVersion().thenAccept(moreReads::addAll);
     }
 
     private CompletableFuture<Void> awaitProgress() {

@@ -160,17 +160,14 @@ final class VersionProbes implements Rollout.Probes {
                 });
     }
 
-    /// Call it when the upgraded system answers. Completes with the final reads that the user's checks need for its keys.
+    /// Call it after the load. Completes with the final reads that the user's checks need for its keys.
     CompletableFuture<List<Operation>> onNewVersion() {
         if (VersionChange.isUnfinished(history.get())) {
             cancel();
         }
-        return send(Stage.NEW_WARM_UP, "just after the upgrade")
-                .thenCompose(warm ->
-                        Futures.times(
-                                KeyScripts.ATTEMPTS,
-                                attempt ->
-                                        scripts.advance(all.subList(warmUpScripts, all.size()), 0)))
+        return time.waitFor(BOOT_NANOS)
+                .thenCompose(booted -> send(Stage.NEW_WARM_UP, "just after the upgrade"))
+                .thenCompose(warm -> completeFailedScripts(0))
                 .thenCompose(completed -> references(Stage.NEW))
                 .thenCompose(sent -> awaitLateWork(settle))
                 .thenApply(compared ->
@@ -178,6 +175,19 @@ final class VersionProbes implements Rollout.Probes {
                                 .filter(scripts::isOpened)
                                 .flatMap(script -> scripts.finalReads(script).stream())
                                 .toList());
+    }
+
+    private CompletableFuture<Void> completeFailedScripts(int attempts) {
+        List<Script> failed =
+                all.stream()
+                        .skip(warmUpScripts)
+                        .filter(script -> !script.left().isEmpty())
+                        .toList();
+        return failed.isEmpty() || attempts == KeyScripts.ATTEMPTS
+                ? completedFuture(null)
+                : time.waitFor(attempts * BOOT_NANOS)
+                        .thenCompose(later -> scripts.advance(failed, 0))
+                        .thenCompose(sent -> completeFailedScripts(attempts + 1));
     }
 
     private CompletableFuture<Void> awaitLateWork(Duration waited) {
