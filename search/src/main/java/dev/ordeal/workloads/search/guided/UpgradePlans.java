@@ -11,7 +11,7 @@ import dev.ordeal.workloads.search.coverage.Candidate;
 import java.util.List;
 import java.util.Optional;
 
-/// Gives the tries of a search with `--upgrade-from` their upgrades. Only surveys run on the new version alone.
+/// Gives the tries of a search with `--upgrade-from` their upgrades. Only the first survey runs on the new version alone.
 final class UpgradePlans {
     private static final long SECOND = 1_000_000_000L;
 
