@@ -21,7 +21,7 @@ final class KeptCounts {
         this.run = run;
     }
 
-    /// @return what was compared
+    /// Returns what was compared.
     Set<String> judge() {
         Set<String> compared = new TreeSet<>();
         if (run.of(Stage.COUNTS).isEmpty()) {

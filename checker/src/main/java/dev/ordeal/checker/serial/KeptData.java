@@ -40,7 +40,7 @@ final class KeptData {
         atEnd.forEach(reader::learnNames);
     }
 
-    /// @return the fields that were compared
+    /// Returns the fields that were compared.
     Set<String> judge() {
         Map<Integer, List<State>> references = new HashMap<>();
         for (VersionBatch batch : run.of(Stage.OLD, Stage.STOP, Stage.MIXED)) {

@@ -45,7 +45,7 @@ final class MixedRequests {
                 && clean < (clean == state.size() ? MIN_BATCHES : LAST_BATCHES - MIN_FAILURES + 1);
     }
 
-    /// @return the names of the requests that work on both versions
+    /// Returns the names of the requests that work on both versions.
     Set<String> judge() {
         Set<Slot> working = workingOn(Stage.OLD);
         working.retainAll(workingOn(Stage.NEW));

@@ -40,7 +40,7 @@ public final class ProjectTree {
         if (Files.isSymbolicLink(one) && Files.isSymbolicLink(other)) {
             return Files.readSymbolicLink(one).equals(Files.readSymbolicLink(other));
         }
-        return Files.isRegularFile(one) && Files.isRegularFile(other)
+        return (Files.isRegularFile(one) && Files.isRegularFile(other))
                 ? Files.mismatch(one, other) < 0
                 : !exists(one) && !exists(other);
     }

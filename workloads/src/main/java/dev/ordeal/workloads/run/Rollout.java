@@ -50,7 +50,7 @@ final class Rollout {
             return completedFuture(null);
         }
 
-        /// @param state in words, as in `while worker was stopped`
+        /// Nodes are down. The state is in words, as in `during the stop of worker`.
         default CompletableFuture<Void> whileStopped(String state) {
             return completedFuture(null);
         }
