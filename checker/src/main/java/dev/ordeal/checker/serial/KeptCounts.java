@@ -93,13 +93,18 @@ final class KeptCounts {
                         .filter(read -> read.outcome() != Outcome.OK)
                         .toList();
         failed.forEach(read ->
-                run.gaps.add("the rows and calls, which could not be counted: " + read.error()));
+                run.unreadable.add(
+                        "the rows and calls, which could not be counted: " + read.error()));
         return failed.isEmpty();
     }
 
+    /// The last attempt of each.
     private Stream<Operation> countingReads(VersionBatch batch) {
-        return run.operationsOf(batch).stream()
-                .filter(read -> read.f().startsWith(Operation.OF_CHECK));
+        Map<String, Operation> last = new TreeMap<>();
+        run.operationsOf(batch).stream()
+                .filter(read -> read.f().startsWith(Operation.OF_CHECK))
+                .forEach(read -> last.put(read.f(), read));
+        return last.values().stream();
     }
 
     private Map<String, Long> countsOf(VersionBatch batch) {

@@ -3,6 +3,7 @@ package dev.ordeal.checker.serial;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.serial.KeyHistory.Reads;
 import dev.ordeal.checker.serial.VersionBatch.Stage;
 import java.util.ArrayList;
@@ -43,17 +44,23 @@ final class KeptData {
     /// Returns the fields that were compared.
     Set<String> judge() {
         Map<Integer, List<State>> references = new HashMap<>();
+        int uncertainKeys = 0;
         for (VersionBatch batch : run.of(Stage.OLD, Stage.STOP, Stage.MIXED)) {
             for (String key : batch.keys()) {
                 List<State> usual =
                         references.computeIfAbsent(run.placeOf(key), this::referencesAt);
                 Reads reads = atEnd.get(key);
-                if (reads != null
-                        && run.isUndisturbed(key)
-                        && usual.size() == 2 * VersionCheck.REFERENCES) {
+                if (!run.hasEachEffectOnce(key)) {
+                    uncertainKeys++;
+                } else if (reads != null && usual.size() == 2 * VersionCheck.REFERENCES) {
                     compare(batch, key, reads, usual);
                 }
             }
+        }
+        if (uncertainKeys > 0 && !atEnd.isEmpty()) {
+            run.gaps.add(
+                    "the reads of %s, on which a request had an unknown outcome or never succeeded"
+                            .formatted(Descriptions.many(uncertainKeys, "key")));
         }
         return compared;
     }
@@ -79,6 +86,8 @@ final class KeptData {
 
     private void compare(VersionBatch batch, String key, Reads reads, List<State> references) {
         State state = reader.read(key, reads, Noise.none());
+        boolean isRetried = !run.isUndisturbed(key);
+        String when = batch.stage() == Stage.OLD ? "by the old version" : batch.state();
         for (Field field :
                 references.getFirst().values().keySet().stream()
                         .sorted(Field.OUTER_FIRST)
@@ -86,7 +95,7 @@ final class KeptData {
             Optional<String> wrong =
                     field.aspect() == Field.Aspect.ROWS
                             ? Optional.empty()
-                            : whatIsWrong(field, state, references);
+                            : whatIsWrong(field, state, references, isRetried);
             if (wrong.isPresent()) {
                 String status = reads.statuses().get(field.read());
                 List<Operation> changes = run.changesOf(key);
@@ -97,9 +106,7 @@ final class KeptData {
                                 .formatted(
                                         changes.getLast().f(),
                                         key,
-                                        batch.stage() == Stage.OLD
-                                                ? "by the old version"
-                                                : batch.state(),
+                                        isRetried ? "after a retry" : when,
                                         status == null
                                                 ? SerialKeys.renamed(
                                                         wrong.get(), SerialKeys.COMMON_KEY, key)
@@ -110,7 +117,9 @@ final class KeptData {
         }
     }
 
-    private Optional<String> whatIsWrong(Field field, State state, List<State> references) {
+    /// A retry comes minutes late, which may change a value, as when an offer has expired. Its fields only have to be there.
+    private Optional<String> whatIsWrong(
+            Field field, State state, List<State> references, boolean isRetried) {
         List<String> usual = references.getFirst().at(field);
         if (references.stream().anyMatch(reference -> reference.at(field).isEmpty())) {
             // What a client has written can still be recognized in a field that was renamed.
@@ -133,7 +142,9 @@ final class KeptData {
             compared.add(field.path());
         }
         boolean isFixed =
-                references.stream().allMatch(reference -> reference.at(field).equals(usual))
+                !isRetried
+                        && references.stream()
+                                .allMatch(reference -> reference.at(field).equals(usual))
                         && usual.stream().noneMatch(run::namesNode);
         if (isFixed ? state.at(field).equals(usual) : !state.at(field).isEmpty()) {
             return Optional.empty();
@@ -221,7 +232,7 @@ final class KeptData {
             }
         }
         if (byKey.values().removeIf(reads -> reads.statuses().containsValue("HTTP 429"))) {
-            run.gaps.add("the keys whose reads got HTTP 429: raise the rate limit");
+            run.unreadable.add("the keys whose reads got HTTP 429: raise the rate limit");
         }
         return byKey;
     }

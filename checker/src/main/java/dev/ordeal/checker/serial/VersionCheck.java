@@ -74,6 +74,12 @@ public final class VersionCheck {
                             .toList(),
                     Map.of());
         }
+        if (!run.unreadable.isEmpty()) {
+            return Finding.undecided(
+                    NAME,
+                    UndecidedReason.OTHER,
+                    new Verdict.Undecided(notCompared(run.unreadable)));
+        }
         if (fields == 0) {
             run.gaps.add(
                     "the data, which no read shows on both versions: add an operation with  at: end"
@@ -81,7 +87,7 @@ public final class VersionCheck {
                                     ? ", or use ordeal explore, which also counts rows and calls to stubs"
                                     : ", or  database"));
         }
-        String gaps = NAME + " did not compare " + String.join("; nor ", run.gaps);
+        String gaps = notCompared(run.gaps);
         if (requests.isEmpty() || (fields == 0 && needsData)) {
             return Finding.undecided(
                     NAME,
@@ -101,5 +107,9 @@ public final class VersionCheck {
                                                 Descriptions.many(fields, "field"))),
                         Map.of())
                 .withWarnings(run.gaps.isEmpty() ? List.of() : List.of(gaps));
+    }
+
+    private static String notCompared(Set<String> gaps) {
+        return NAME + " did not compare " + String.join("; nor ", gaps);
     }
 }

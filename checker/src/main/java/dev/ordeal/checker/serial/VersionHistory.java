@@ -17,6 +17,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /// The [VersionBatch]es of a history with their operations, and what the parts of the [VersionCheck] have made of them.
 final class VersionHistory {
@@ -27,18 +28,24 @@ final class VersionHistory {
     /// What could not be compared, and why.
     final Set<String> gaps = new LinkedHashSet<>();
 
+    /// What the application should have shown, but could not be read. It may hide a violation.
+    final Set<String> unreadable = new LinkedHashSet<>();
+
     private final NavigableMap<Long, Operation> byTime = new TreeMap<>();
     private final Map<String, List<Operation>> changesByKey = new HashMap<>();
     private final Map<String, Integer> places = new HashMap<>();
-    private final List<String> nodes;
+    private final List<Pattern> nodeNames;
 
     VersionHistory(History history) {
         this.history = history;
         batches = VersionBatch.allIn(history);
-        nodes =
+        nodeNames =
                 VersionChange.allIn(history).stream()
                         .flatMap(change -> change.nodes().stream())
                         .distinct()
+                        .map(node ->
+                                Pattern.compile(
+                                        "(?<!\\p{Alnum})" + Pattern.quote(node) + "(?!\\p{Alnum})"))
                         .toList();
         batches.forEach(
                 batch -> batch.keys().forEach(key -> places.put(key, batch.keys().indexOf(key))));
@@ -99,6 +106,15 @@ final class VersionHistory {
         return isComplete(key) && changesOf(key).size() == changesOf(modelOf(key)).size();
     }
 
+    /// Whether a key is complete, and none of its failed requests can have had an effect.
+    boolean hasEachEffectOnce(String key) {
+        return isComplete(key)
+                && changesOf(key).stream()
+                        .allMatch(change ->
+                                change.outcome() == Outcome.OK
+                                        || change.outcome() == Outcome.FAILED);
+    }
+
     private String modelOf(String key) {
         return of(Stage.WARM_UP).getLast().keys().get(placeOf(key));
     }
@@ -119,7 +135,7 @@ final class VersionHistory {
 
     /// Such a value may only say which instance did the work.
     boolean namesNode(String value) {
-        return nodes.stream().anyMatch(value::contains);
+        return nodeNames.stream().anyMatch(name -> name.matcher(value).find());
     }
 
     /// @param subject the request or the field, which is part of the id of the bug

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.VersionChange;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.serial.VersionBatch.Stage;
@@ -28,6 +29,8 @@ final class VersionCheckTest {
     private Function<String, Object> read = key -> Map.of("title", key);
     private IntPredicate failsInMixedBatch = number -> false;
     private boolean losesQueuedJob;
+    private boolean retriesAtStop;
+    private boolean canCount = true;
 
     private void request(String f, String key, Optional<Object> result) {
         log.invoke(++nanos, 0, f, key, new Result.Unknown(), "web", null, 0);
@@ -57,6 +60,9 @@ final class VersionCheckTest {
                 stage,
                 List.of(key),
                 () -> {
+                    if (stage == Stage.STOP && retriesAtStop) {
+                        request("buy", key, Optional.empty());
+                    }
                     request("buy", key, succeeds ? Optional.of("ok") : Optional.empty());
                     if (succeeds) {
                         written.put(key, stage);
@@ -66,7 +72,12 @@ final class VersionCheckTest {
                 });
     }
 
+    /// The first attempt always fails.
     private void count() {
+        request(VersionCheck.COUNT_ROWS, SerialKeys.COMMON_KEY, Optional.empty());
+        if (!canCount) {
+            return;
+        }
         request(
                 VersionCheck.COUNT_ROWS,
                 SerialKeys.COMMON_KEY,
@@ -98,6 +109,7 @@ final class VersionCheckTest {
         IntStream.range(0, 24)
                 .forEach(number -> write(Stage.MIXED, !failsInMixedBatch.test(number)));
         isUpgraded = true;
+        log.nemesis(new VersionChange(++nanos, List.of("db"), "new version", true).event());
         references(Stage.NEW_WARM_UP, Stage.NEW, Stage.NEW_READS);
         batch(Stage.END, List.of(), () -> {});
         return VersionCheck.judge(log.exactHistory(), true);
@@ -181,5 +193,51 @@ final class VersionCheckTest {
 
         assertThat(VersionCheck.judge(log.exactHistory(), true).verdict())
                 .isInstanceOf(Verdict.Undecided.class);
+    }
+
+    @Test
+    void rowsThatCannotBeCountedMayHideALostJob() {
+        losesQueuedJob = true;
+        canCount = false;
+        Verdict verdict = upgrade().verdict();
+        assertThat(verdict).isInstanceOf(Verdict.Undecided.class);
+        assertThat(verdict.sentence()).contains("could not be counted");
+    }
+
+    @Test
+    void aValueIsComparedAlthoughANodesNameIsPartOfAWord() {
+        read =
+                key ->
+                        Map.of(
+                                "type",
+                                isUpgraded && written.get(key) == Stage.OLD ? "other" : "feedback");
+        assertThat(upgrade().verdict().sentence()).contains("item/type is \"other\"");
+    }
+
+    @Test
+    void aValueThatNamesANodeMayChange() {
+        read = key -> Map.of("by", written.get(key) == Stage.STOP ? "standby:5432" : "db:5432");
+        assertThat(upgrade().verdict()).isInstanceOf(Verdict.Valid.class);
+    }
+
+    @Test
+    void whatARetryHasWrittenMustBeThere() {
+        retriesAtStop = true;
+        read =
+                key ->
+                        written.get(key) == Stage.STOP
+                                ? Map.of("id", 1)
+                                : Map.of("id", 1, "title", key);
+        assertThat(upgrade().verdict().sentence())
+                .contains("after a retry, but on the new version item/title is missing");
+    }
+
+    @Test
+    void keysThatAreNotComparedAreCounted() {
+        failsInMixedBatch = number -> number < 2;
+        assertThat(upgrade().details().warnings())
+                .singleElement()
+                .asString()
+                .contains("the reads of 2 keys");
     }
 }

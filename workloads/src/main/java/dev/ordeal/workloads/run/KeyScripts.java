@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// The requests of [VersionProbes]. A script opens a fresh key, and sends the operations in the order of the description, up to one that
 /// changes something. A batch has each such script for each node that clients call, so each change is once the last thing on its key.
@@ -170,14 +171,16 @@ final class KeyScripts {
     }
 
     CompletableFuture<Void> readUntilAnswered(List<Script> scripts) {
-        return forEachRead(scripts, (lane, read) -> repeat(lane, read, ATTEMPTS));
+        return forEachRead(
+                scripts, (lane, read) -> repeat(lane, read, CallResult::isUnserved, ATTEMPTS));
     }
 
-    private CompletableFuture<Void> repeat(int lane, Operation read, int attempts) {
+    private CompletableFuture<Void> repeat(
+            int lane, Operation read, Predicate<CallResult> hasFailed, int attempts) {
         return send(lane, read)
                 .thenCompose(result ->
-                        result.isUnserved() && attempts > 1
-                                ? repeat(lane, read, attempts - 1)
+                        hasFailed.test(result) && attempts > 1
+                                ? repeat(lane, read, hasFailed, attempts - 1)
                                 : completedFuture(null));
     }
 
@@ -203,7 +206,13 @@ final class KeyScripts {
             reads.add(VersionCheck.COUNT_ROWS);
         }
         return Futures.inTurn(
-                reads, read -> send(0, new Operation(read, SerialKeys.COMMON_KEY, null)));
+                reads,
+                read ->
+                        repeat(
+                                0,
+                                new Operation(read, SerialKeys.COMMON_KEY, null),
+                                result -> result.error() != null,
+                                ATTEMPTS));
     }
 
     /// The check of progress does not ask again for what fails here, since it may never have worked.
