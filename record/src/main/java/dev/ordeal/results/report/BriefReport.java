@@ -1,7 +1,5 @@
 package dev.ordeal.results.report;
 
-import static dev.ordeal.results.report.Descriptions.plural;
-
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.history.Operation;
@@ -138,7 +136,9 @@ final class BriefReport {
                 "Evidence (%s)%s"
                         .formatted(
                                 finding.check(),
-                                more == 0 ? "" : "; the report has " + plural(more, "more line")));
+                                more == 0
+                                        ? ""
+                                        : "; the report has " + Plural.of(more, "more line")));
         return lines;
     }
 }

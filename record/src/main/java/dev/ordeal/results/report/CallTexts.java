@@ -58,9 +58,7 @@ record CallTexts(
                         Descriptions.cut(
                                 RowValues.inWords(shown, " = ", call.request()), MAX_REQUEST),
                         shown.size() < all.size()
-                                ? " and "
-                                        + Descriptions.plural(
-                                                all.size() - shown.size(), "more column")
+                                ? " and " + Plural.of(all.size() - shown.size(), "more column")
                                 : "",
                         Descriptions.cut(parts.group(2), MAX_RESPONSE));
     }

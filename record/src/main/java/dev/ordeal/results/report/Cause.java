@@ -1,7 +1,6 @@
 package dev.ordeal.results.report;
 
 import static dev.ordeal.results.report.Descriptions.at;
-import static dev.ordeal.results.report.Descriptions.plural;
 
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.RecordedLogs;
@@ -214,7 +213,7 @@ record Cause(
             }
             return (isTested ? "No fault is needed." : "No fault was injected.") + network;
         }
-        String faults = plural(earlier, "fault");
+        String faults = Plural.of(earlier, "fault");
         String end = earlier > MAX_FAULTS ? "; these are nearest to the evidence:" : ":";
         if (isTested) {
             return "The shrunk plan needs " + faults + end;
@@ -227,7 +226,7 @@ record Cause(
     }
 
     private static String leadOfDamage(int inForce, int all) {
-        String faults = "Of the run's " + plural(all, "fault") + ", ";
+        String faults = "Of the run's " + Plural.of(all, "fault") + ", ";
         if (inForce == 0) {
             return faults + "none was in force during these calls.";
         }

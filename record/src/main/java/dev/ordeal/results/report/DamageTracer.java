@@ -1,7 +1,5 @@
 package dev.ordeal.results.report;
 
-import static dev.ordeal.results.report.Descriptions.plural;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.history.Operation;
@@ -138,8 +136,8 @@ final class DamageTracer {
             remarks.add(
                     "%s of %s wrote the values of the row."
                             .formatted(
-                                    plural(writes.size(), "call"),
-                                    plural(writers.size(), "operation")));
+                                    Plural.of(writes.size(), "call"),
+                                    Plural.of(writers.size(), "operation")));
             List<Operation> all = writers;
             writers =
                     firstOverlapping(all).orElseGet(() -> all.subList(all.size() - 2, all.size()));
@@ -307,7 +305,7 @@ final class DamageTracer {
     private List<Operation> withInterruptedSave(List<Operation> operations) {
         List<Timeline.Strike> crashes =
                 run.timeline.struck().stream()
-                        .filter(strike -> strike.takesDown() && DiskCalls.isAtDiskCall(strike))
+                        .filter(strike -> strike.takesDown() && strike.triggerEvent().isDiskCall())
                         .toList();
         if (crashes.size() != 1 || operations.size() != 1) {
             return operations;
@@ -398,8 +396,8 @@ final class DamageTracer {
         String count =
                 "%s of %s wrote to what the check read."
                         .formatted(
-                                plural(writes.size(), "call"),
-                                plural(operationsOf(writes).size(), "operation"));
+                                Plural.of(writes.size(), "call"),
+                                Plural.of(operationsOf(writes).size(), "operation"));
         return standingOut.or(() ->
                 Optional.of(
                         new Damage(
@@ -440,7 +438,7 @@ final class DamageTracer {
                                         "#%s was acknowledged, but wrote nothing to what the check read. %s did."
                                                 .formatted(
                                                         idle.index(),
-                                                        plural(
+                                                        Plural.of(
                                                                 byKind.getOrDefault(idle.f(), 0L),
                                                                 "other `"
                                                                         + idle.f()

@@ -51,10 +51,6 @@ public final class Descriptions {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
-    static String plural(long number, String one) {
-        return count(number) + " " + (number == 1 ? one : one + "s");
-    }
-
     /// Formats a value as a client knows it; null is *absent*.
     static String value(@Nullable Object value) {
         String text =

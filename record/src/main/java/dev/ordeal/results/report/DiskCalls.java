@@ -7,16 +7,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The disk calls of a service that keeps its own files, as calls to a service named `disk`. They do not tell for which request they were
 /// made, so each counts for an operation only if no other one was running.
 final class DiskCalls {
     static final String DISK = "disk";
-
-    private static final Pattern DISK_TRIGGER =
-            Pattern.compile("\"(create|write|truncate|fsync|rename|unlink) ");
 
     private final ReportedRun run;
 
@@ -44,7 +40,7 @@ final class DiskCalls {
                         .filter(node -> calls.stream().noneMatch(call -> call.from().equals(node)))
                         .collect(Collectors.toCollection(HashSet::new));
         run.timeline.struck().stream()
-                .filter(DiskCalls::isAtDiskCall)
+                .filter(strike -> strike.triggerEvent().isDiskCall())
                 .filter(strike ->
                         operations.stream()
                                 .anyMatch(operation -> isRunning(operation, strike.fromNanos())))
@@ -62,10 +58,6 @@ final class DiskCalls {
                                 .anyMatch(operation -> isRunning(operation, call.atNanos())))
                 .map(call -> asCall(call, owner(candidates, call.atNanos())))
                 .toList();
-    }
-
-    static boolean isAtDiskCall(Timeline.Strike strike) {
-        return DISK_TRIGGER.matcher(strike.trigger()).find();
     }
 
     private boolean isRunning(Operation operation, long nanos) {

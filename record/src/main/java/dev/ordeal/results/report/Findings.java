@@ -117,7 +117,7 @@ final class Findings {
             return engines.isEmpty() ? null : engines.firstKey();
         }
         return engines.entrySet().stream()
-                .map(it -> it.getKey() + " (" + Descriptions.plural(it.getValue(), "key") + ")")
+                .map(it -> it.getKey() + " (" + Plural.of(it.getValue(), "key") + ")")
                 .collect(Collectors.joining(", "));
     }
 

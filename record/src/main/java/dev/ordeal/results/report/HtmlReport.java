@@ -63,7 +63,7 @@ public final class HtmlReport {
                 run.isApplication()
                         ? system
                         : run.facts().map(RunFacts::workload).orElse("history");
-        String size = Descriptions.plural(run.history().size(), "operation");
+        String size = Plural.of(run.history().size(), "operation");
         String heading =
                 run.facts()
                         .map(facts -> heading(facts, duration(run, facts)))
@@ -104,7 +104,7 @@ public final class HtmlReport {
         return "%s on %s (%s), %s faults, %s"
                 .formatted(
                         facts.workload(),
-                        Descriptions.plural(facts.nodes(), "node"),
+                        Plural.of(facts.nodes(), "node"),
                         RunFacts.clusterWord(facts.cluster()),
                         kinds.isEmpty() ? "no" : String.join(", ", kinds),
                         duration);

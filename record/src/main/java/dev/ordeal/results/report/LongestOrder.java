@@ -90,7 +90,7 @@ record LongestOrder(String sentence, List<Step> steps, List<String> reasons) {
     private static LongestOrder ofWholeKey(KeyResult.Furthest furthest) {
         return new LongestOrder(
                 "The longest order that the checker found for this key has "
-                        + Descriptions.plural(furthest.order().length, "operation")
+                        + Plural.of(furthest.order().length, "operation")
                         + ".",
                 List.of(),
                 PageData.first(furthest.stuck(), MAX_REASONS));

@@ -2,7 +2,6 @@ package dev.ordeal.results.report;
 
 import static dev.ordeal.results.report.Descriptions.count;
 import static dev.ordeal.results.report.Descriptions.cut;
-import static dev.ordeal.results.report.Descriptions.plural;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
@@ -101,7 +100,7 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
                         ? "; the record of this long run lacks others, so shrink it"
                         : "";
         return "%s of the %s of that time%s"
-                .formatted(count(shown), plural(sent, "message"), lacking);
+                .formatted(count(shown), Plural.of(sent, "message"), lacking);
     }
 
     private static Arrow arrow(RecordedMessage message, List<String> columns) {

@@ -135,7 +135,7 @@ final class Proof {
     boolean isOverlap() {
         return needsSecond()
                 && strike.isDelayOfOneCall()
-                && !strike.trigger().contains('"' + REPLY)
+                && !strike.triggerEvent().isReply()
                 && operations.getLast().invokedNanos() - strike.fromNanos() < AT_ONCE_NANOS;
     }
 
@@ -161,15 +161,13 @@ final class Proof {
 
     /// The trigger of a strike in words: ``before `UPDATE seats` ``.
     static String moment(Timeline.Strike strike) {
-        String[] parts = strike.moment().split("\"", 2);
-        return parts.length < 2
-                ? strike.moment()
-                : parts[0] + name(parts[1].replaceFirst("\"$", ""));
+        TriggerEvent trigger = strike.triggerEvent();
+        return trigger.timing() + (trigger.event().isEmpty() ? "" : name(trigger.event()));
     }
 
     /// An event, as a trigger names it, in words.
     static String name(String event) {
-        if (event.equals("answer *")) {
+        if (event.equals(TriggerEvent.ANSWER)) {
             return "the response to the client";
         }
         Matcher text = TEXT_MESSAGE.matcher(event);

@@ -203,12 +203,9 @@ final class ReportSections {
     /// The specification of the run, and the command that repeats it.
     private static Map<String, Object> spec(RunFacts run, Optional<String> forProcesses) {
         Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("Workload", run.workload() + ", " + Descriptions.plural(run.keys(), "key"));
+        facts.put("Workload", run.workload() + ", " + Plural.of(run.keys(), "key"));
         String cluster =
-                Descriptions.plural(run.nodes(), "node")
-                        + " ("
-                        + RunFacts.clusterWord(run.cluster())
-                        + ")";
+                Plural.of(run.nodes(), "node") + " (" + RunFacts.clusterWord(run.cluster()) + ")";
         facts.put("Cluster", cluster + (run.fsync() ? "" : ", without syncing to disk"));
         String timeout = Descriptions.chosen(run.timeoutNanos());
         facts.put(
@@ -226,7 +223,7 @@ final class ReportSections {
         facts.put("Started at", run.startedAt());
         Runtime here = Runtime.getRuntime();
         String system = System.getProperty("os.name") + " " + System.getProperty("os.arch");
-        String processors = Descriptions.plural(here.availableProcessors(), "processor");
+        String processors = Plural.of(here.availableProcessors(), "processor");
         String java = System.getProperty("java.version");
         facts.put(
                 "Judged on",

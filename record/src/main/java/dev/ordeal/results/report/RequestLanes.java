@@ -1,7 +1,5 @@
 package dev.ordeal.results.report;
 
-import static dev.ordeal.results.report.Descriptions.plural;
-
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.report.CallWeights.Weight;
@@ -64,7 +62,7 @@ final class RequestLanes {
                     atNanos,
                     lane,
                     route,
-                    (earlier == 0 ? "" : plural(earlier, "more call") + ", ")
+                    (earlier == 0 ? "" : Plural.of(earlier, "more call") + ", ")
                             + String.join(", ", calls.subList(earlier, calls.size())),
                     response,
                     both,
@@ -150,7 +148,7 @@ final class RequestLanes {
         if (run.traces().leftOut() > 0) {
             notes.add(
                     "The record lacks %s from the middle of this long run."
-                            .formatted(plural(run.traces().leftOut(), "request")));
+                            .formatted(Plural.of(run.traces().leftOut(), "request")));
         }
     }
 
@@ -201,7 +199,7 @@ final class RequestLanes {
                 notes.add(
                         "Not shown: %s of %s."
                                 .formatted(
-                                        plural(own.size() - kept.size(), "call"),
+                                        Plural.of(own.size() - kept.size(), "call"),
                                         lane == ALL ? "the disk" : lanes.get(lane).name()));
             }
         }

@@ -33,10 +33,9 @@ record SerialColumns(String caption, List<String> heads, List<List<String>> rows
                         .formatted(
                                 anomaly.pairWithVariant(),
                                 anomaly.fault().isEmpty() ? "" : ", with " + anomaly.fault(),
-                                Descriptions.plural(anomaly.keys().size(), "key"),
+                                Plural.of(anomaly.keys().size(), "key"),
                                 more > 0
-                                        ? "; verdict.json has "
-                                                + Descriptions.plural(more, "more field")
+                                        ? "; verdict.json has " + Plural.of(more, "more field")
                                         : ""),
                 prepend("", anomaly.headings()),
                 anomaly.rows().stream()
@@ -68,7 +67,7 @@ record SerialColumns(String caption, List<String> heads, List<List<String>> rows
         List<String> lines = new ArrayList<>(List.of("  " + caption));
         lines.addAll(TextReport.aligned("    ", table));
         if (rows.size() > maxRows) {
-            lines.add("    and " + Descriptions.plural(rows.size() - maxRows, "more field"));
+            lines.add("    and " + Plural.of(rows.size() - maxRows, "more field"));
         }
         lines.add("  " + advice);
         return lines;

@@ -82,7 +82,7 @@ record SerialEpisode(
     String basis() {
         return "Tested by the serial check: it failed on %s, and never %s. The fault was not moved to find a window."
                 .formatted(
-                        Descriptions.plural(anomaly.keys().size(), "key"),
+                        Plural.of(anomaly.keys().size(), "key"),
                         purpose.hasSingleRequest()
                                 ? "without the fault"
                                 : "with the same requests one after the other");

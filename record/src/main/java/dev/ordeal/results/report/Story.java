@@ -1,7 +1,6 @@
 package dev.ordeal.results.report;
 
 import static dev.ordeal.results.report.Descriptions.at;
-import static dev.ordeal.results.report.Descriptions.plural;
 import static dev.ordeal.results.report.Descriptions.what;
 
 import dev.ordeal.checker.Judgement;
@@ -85,7 +84,7 @@ public final class Story {
     List<String> whole() {
         List<String> lines = new ArrayList<>();
         String nodesAndClients =
-                plural(facts.nodes(), "node") + ", " + plural(facts.clients(), "client");
+                Plural.of(facts.nodes(), "node") + ", " + Plural.of(facts.clients(), "client");
         String planted = facts.bug() == null ? "" : ", planted: " + facts.bug();
         lines.add(nodesAndClients + ", workload " + facts.workload() + planted);
         lines.addAll(course());
@@ -110,7 +109,7 @@ public final class Story {
     List<String> course() {
         List<String> lines = new ArrayList<>();
         if (leftOut > 0) {
-            lines.add("(left out: " + plural(leftOut, "event") + " of less importance)");
+            lines.add("(left out: " + Plural.of(leftOut, "event") + " of less importance)");
         }
         events.forEach(event -> lines.add(line(event.atNanos, event.text)));
         if (!run.nodes().isEmpty()) {

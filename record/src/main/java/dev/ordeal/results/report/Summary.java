@@ -34,7 +34,7 @@ public record Summary(String verdict, String sentence, String engine, String rea
         }
         List<String> reasons = new ArrayList<>();
         whys.forEach((engine, why) -> {
-            String part = " for " + Descriptions.plural(keys.getOrDefault(engine, 0), "key");
+            String part = " for " + Plural.of(keys.getOrDefault(engine, 0), "key");
             reasons.add(engine + (whys.size() == 1 ? "" : part) + ": " + why);
         });
         Verdict verdict = judgement.verdict();

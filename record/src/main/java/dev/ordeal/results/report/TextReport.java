@@ -3,7 +3,6 @@ package dev.ordeal.results.report;
 import static dev.ordeal.results.report.Descriptions.at;
 import static dev.ordeal.results.report.Descriptions.count;
 import static dev.ordeal.results.report.Descriptions.cut;
-import static dev.ordeal.results.report.Descriptions.plural;
 import static dev.ordeal.results.report.Descriptions.span;
 
 import dev.ordeal.checker.Evidence;
@@ -215,13 +214,13 @@ public final class TextReport {
         String kind = "  The same kind, " + Findings.title(finding, similar.getFirst()) + ", ";
         List<@Nullable Object> keys = similar.stream().map(this::key).toList();
         if (keys.contains(null) || keys.stream().distinct().count() < keys.size()) {
-            line(kind + plural(more, "time") + " more in verdict.json");
+            line(kind + Plural.of(more, "time") + " more in verdict.json");
             return;
         }
         List<String> named =
                 keys.stream().skip(1).limit(MAX_KEYS).map(Descriptions::value).toList();
         String left = more > MAX_KEYS ? ", …" : "";
-        line(kind + "on " + plural(more, "more key") + ": " + String.join(", ", named) + left);
+        line(kind + "on " + Plural.of(more, "more key") + ": " + String.join(", ", named) + left);
     }
 
     private @Nullable Object key(Evidence piece) {
@@ -275,7 +274,7 @@ public final class TextReport {
 
     private void more(String indent, int left, String what, String where) {
         if (left > 0) {
-            line(indent + "and " + plural(left, what) + " more" + where);
+            line(indent + "and " + Plural.of(left, what) + " more" + where);
         }
     }
 
@@ -308,7 +307,7 @@ public final class TextReport {
     }
 
     private String length(long nanos) {
-        return history.timed() ? span(nanos) : plural(nanos, "event");
+        return history.timed() ? span(nanos) : Plural.of(nanos, "event");
     }
 
     private static List<Finding> undecided(Judgement judgement) {

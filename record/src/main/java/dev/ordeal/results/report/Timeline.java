@@ -66,14 +66,11 @@ record Timeline(
         /// `web was killed, before "call LPUSH jobs"`
         String inWords() {
             return FaultWords.past(this)
-                    + (trigger.isEmpty()
-                            ? ""
-                            : ", " + moment().replace("\"answer *\"", "a response to a client"));
+                    + (trigger.isEmpty() ? "" : ", " + triggerEvent().inWords());
         }
 
-        /// Its trigger without the size of the message: `before "call LPUSH jobs"`.
-        String moment() {
-            return trigger.replaceFirst(" <\\d+\"$", "\"");
+        TriggerEvent triggerEvent() {
+            return TriggerEvent.parse(trigger);
         }
 
         long lastedNanos() {

@@ -2,7 +2,6 @@ package dev.ordeal.results.report;
 
 import static dev.ordeal.results.report.Descriptions.count;
 import static dev.ordeal.results.report.Descriptions.cut;
-import static dev.ordeal.results.report.Descriptions.plural;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.checker.commit.NodeFact;
@@ -118,7 +117,7 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
                     "This page leaves out %s of %s, those furthest from the evidence or the faults: see %s."
                             .formatted(
                                     count(ranked.size() - kept),
-                                    plural(ranked.size(), noun),
+                                    Plural.of(ranked.size(), noun),
                                     file));
         }
     }
@@ -135,7 +134,7 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
         if (run.disks().leftOut() > 0) {
             leftOut.add(
                     "The record lacks %s."
-                            .formatted(plural(run.disks().leftOut(), "early disk call")));
+                            .formatted(Plural.of(run.disks().leftOut(), "early disk call")));
         }
         if (run.facts().isPresent() && run.violation().isEmpty()) {
             leftOut.add("Messages and disk calls are shown only for a violation.");

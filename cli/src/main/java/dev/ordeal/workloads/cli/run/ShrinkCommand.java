@@ -2,11 +2,11 @@ package dev.ordeal.workloads.cli.run;
 
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.report.Plural;
 import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.Interrupt;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.PluginsOption;
-import dev.ordeal.workloads.cli.terminal.Plural;
 import dev.ordeal.workloads.cli.terminal.ProgressLine;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
 import dev.ordeal.workloads.cli.terminal.RunPath;

@@ -1,8 +1,10 @@
-package dev.ordeal.workloads.cli.terminal;
+package dev.ordeal.results.report;
 
+import dev.ordeal.checker.api.Internal;
 import java.util.Locale;
 
 /// A number with its noun, such as `1 run` or `1,200 runs`.
+@Internal
 public final class Plural {
     private Plural() {}
 
