@@ -229,7 +229,8 @@ final class RetestTest {
     @Test
     void theDefaultBudgetLeavesASlowSystemEnoughTriesForAVerdict() throws InterruptedException {
         assertThat(
-                        retest().preferablyWithin(Duration.ZERO)
+                        new Retest(directory, new Cancellation(), Duration.ZERO)
+                                .atMost(8)
                                 .run(Regression.of(plan(), null))
                                 .sentence())
                 .isEqualTo("VALID: not found again in 8 tries");

@@ -67,7 +67,7 @@ public final class Retest {
 
     private final Path results;
     private final Cancellation cancellation;
-    private Duration budget = Duration.ofMinutes(DEFAULT_MINUTES);
+    private Duration budget;
     private boolean overrunsForVerdict = true;
     private @Nullable Long maxTries;
     private long seed = DEFAULT_SEED;
@@ -75,6 +75,12 @@ public final class Retest {
 
     /// Prepares a retest that records violated runs in `results`.
     public Retest(Path results, Cancellation cancellation) {
+        this(results, cancellation, Duration.ofMinutes(DEFAULT_MINUTES));
+    }
+
+    /// It stops after the default budget only once the tries suffice for a verdict, so that a slow system gets one too.
+    Retest(Path results, Cancellation cancellation, Duration defaultBudget) {
+        budget = defaultBudget;
         this.results = results;
         this.cancellation = cancellation;
     }
@@ -83,13 +89,6 @@ public final class Retest {
     public Retest within(Duration time) {
         budget = time;
         overrunsForVerdict = false;
-        return this;
-    }
-
-    /// Stops after this time only once the tries suffice for a verdict, so that a slow system gets one too. This is the default.
-    Retest preferablyWithin(Duration time) {
-        budget = time;
-        overrunsForVerdict = true;
         return this;
     }
 
