@@ -352,12 +352,12 @@ public final class Exploration {
             listener.note(
                     "no try will have --nodes %s: %s"
                             .formatted(plans.plan(index).spec().nodes(), seen.sentence()));
-            seen = seen.excused("");
+            seen = seen.excused(HarmlessCause.UNSUPPORTED_SIZE);
         }
         boolean isLearned = index == plans.tries() && result.cut() != Outcome.Cause.CANCELLED;
         if (!isLearned) {
             keepAnomalies(index, result);
-            if (!SearchSummary.Doubt.mayHideViolation(seen.cause())) {
+            if (HarmlessCause.includes(seen.cause())) {
                 return;
             }
         }

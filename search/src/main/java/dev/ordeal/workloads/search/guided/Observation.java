@@ -39,15 +39,6 @@ record Observation(
         Map<Feature, Long> behaviours,
         @Nullable Measurements measurements)
         implements Serializable {
-    /// The cause of a try whose faults let too few operations through. That hides no violation.
-    static final String TOO_HARSH = "too few operations succeeded";
-
-    /// Nor does a try in which the system's own timeouts are shorter than the drawn latencies.
-    static final String TOO_SLOW = "it answered nothing with the drawn latencies and settings";
-
-    /// Nor does a try of the serial check that passed no pair. The summary of that check says what became of them.
-    static final String SERIAL_STEP = "the serial check was only preparing a later try";
-
     private static final int LONGEST_CAUSE = 200;
 
     static Observation of(Try done) {
@@ -63,7 +54,10 @@ record Observation(
                 };
         String cause =
                 result == ExitCode.UNDECIDED && done.doubt().isEmpty()
-                        ? (done.plan().hasSerialEpisodes() ? SERIAL_STEP : TOO_HARSH)
+                        ? (done.plan().hasSerialEpisodes()
+                                        ? HarmlessCause.SERIAL_STEP
+                                        : HarmlessCause.TOO_HARSH)
+                                .stored
                         : causeOf(sentence);
         return new Observation(
                 result,
@@ -104,10 +98,10 @@ record Observation(
                 measurements);
     }
 
-    Observation excused(String harmlessCause) {
+    Observation excused(HarmlessCause harmless) {
         return new Observation(
                 ExitCode.UNDECIDED,
-                harmlessCause,
+                harmless.stored,
                 sentence,
                 virtualNanos,
                 outageNanos,
@@ -117,7 +111,11 @@ record Observation(
 
     /// Whether this is a calibration try whose number of nodes the system does not start with.
     boolean rulesOutItsSize() {
-        return result == ExitCode.UNDECIDED && cause.isEmpty();
+        return result == ExitCode.UNDECIDED && has(HarmlessCause.UNSUPPORTED_SIZE);
+    }
+
+    boolean has(HarmlessCause harmless) {
+        return cause.equals(harmless.stored);
     }
 
     Observation with(Map<Feature, Long> others) {

@@ -46,7 +46,7 @@ final class SearchCounts {
     void add(Journal.Line line, Path plan) {
         Observation seen = line.lesson().observation();
         tries++;
-        if (seen.cause().equals(Observation.SERIAL_STEP)
+        if (seen.has(HarmlessCause.SERIAL_STEP)
                 && !seen.anomalies().isEmpty()
                 && line.evaluatedChecks() != null) {
             suspectTries.add(seen.anomalies().stream().map(Anomaly::site).toList());
@@ -118,7 +118,7 @@ final class SearchCounts {
     private static boolean isDoubt(Observation seen) {
         return seen.result() != ExitCode.VIOLATED
                 && !seen.cause().isEmpty()
-                && !seen.cause().equals(Observation.SERIAL_STEP);
+                && !seen.has(HarmlessCause.SERIAL_STEP);
     }
 
     SearchSummary summary(

@@ -51,14 +51,6 @@ public record SearchSummary(
 
     /// The tries with one cause, and the file with the plan of the first.
     public record Doubt(String cause, String sentence, int tries, String plan) {
-        static boolean mayHideViolation(String cause) {
-            return !List.of(
-                            "",
-                            Observation.TOO_HARSH,
-                            Observation.TOO_SLOW,
-                            Observation.SERIAL_STEP)
-                    .contains(cause);
-        }
 
         Doubt and(Doubt later) {
             return new Doubt(cause, sentence, tries + later.tries, plan);
@@ -123,7 +115,7 @@ public record SearchSummary(
     /// Why a try may hide a violation, with its plan.
     public Optional<String> whyIncomplete() {
         return doubts.stream()
-                .filter(doubt -> Doubt.mayHideViolation(doubt.cause))
+                .filter(doubt -> !HarmlessCause.includes(doubt.cause))
                 .findFirst()
                 .map(doubt ->
                         "%s of %s tries got no verdict: %s (%s)"

@@ -133,8 +133,7 @@ final class SearchTriage {
             Scenario unmasked = plan.ignoring(result.maskingChecks());
             Observation rest =
                     examine(unmasked, TryResult.of(unmasked, Executor.of(unmasked, interrupt)));
-            return rest.result() != ExitCode.VIOLATED
-                            && SearchSummary.Doubt.mayHideViolation(rest.cause())
+            return rest.result() != ExitCode.VIOLATED && !HarmlessCause.includes(rest.cause())
                     ? rest.behindKnownBug()
                     : seen;
         }

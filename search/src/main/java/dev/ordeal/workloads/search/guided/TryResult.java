@@ -46,7 +46,7 @@ record TryResult(
         List<BugId> bugs = BugId.allIn(plan, outcome.judgement());
         return new TryResult(
                 outcome.wasCutBy(Outcome.Cause.UNANSWERED) && mayBeTooSlow(plan)
-                        ? seen.excused(Observation.TOO_SLOW)
+                        ? seen.excused(HarmlessCause.TOO_SLOW)
                         : seen,
                 bugs,
                 bugs.stream()

@@ -230,7 +230,7 @@ final class GuidedPlansTest {
     @Test
     void anInterruptedSearchIsUndecidedAlsoInTheFileOfItsShard() {
         SearchSummary interrupted =
-                summary(100, Observation.TOO_HARSH, true, /* interrupted= */ true);
+                summary(100, HarmlessCause.TOO_HARSH.stored, true, /* interrupted= */ true);
         SearchSummary read =
                 ShardFile.of("explore", new Shard(1, 2), "", interrupted)
                         .results(SearchSummary.class);
@@ -241,11 +241,11 @@ final class GuidedPlansTest {
 
     @Test
     void greenMustBeEarned() {
-        assertThat(verdict(100, Observation.TOO_HARSH, true)).isEqualTo(ExitCode.VALID);
+        assertThat(verdict(100, HarmlessCause.TOO_HARSH.stored, true)).isEqualTo(ExitCode.VALID);
         assertThat(
                         List.of(
-                                verdict(2, Observation.TOO_HARSH, true),
-                                verdict(100, Observation.TOO_HARSH, false),
+                                verdict(2, HarmlessCause.TOO_HARSH.stored, true),
+                                verdict(100, HarmlessCause.TOO_HARSH.stored, false),
                                 verdict(100, "n1 does not serve", true),
                                 verdict(100, "the JVM of the simulation ended", true)))
                 .containsOnly(ExitCode.UNDECIDED);

@@ -1,0 +1,29 @@
+package dev.ordeal.workloads.search.guided;
+
+import java.util.Arrays;
+
+/// Why a try got no verdict although it hides no violation.
+enum HarmlessCause {
+    /// A calibration try has a number of nodes with which the system does not start.
+    UNSUPPORTED_SIZE(""),
+
+    /// The faults let too few operations through.
+    TOO_HARSH("too few operations succeeded"),
+
+    /// The system's own timeouts are shorter than the drawn latencies.
+    TOO_SLOW("it answered nothing with the drawn latencies and settings"),
+
+    /// A try of the serial check passed no pair. The summary of that check says what became of them.
+    SERIAL_STEP("the serial check was only preparing a later try");
+
+    /// Its name in journals and summaries. This is part of their formats, and must not be reworded.
+    final String stored;
+
+    HarmlessCause(String stored) {
+        this.stored = stored;
+    }
+
+    static boolean includes(String cause) {
+        return Arrays.stream(values()).anyMatch(harmless -> harmless.stored.equals(cause));
+    }
+}
