@@ -58,7 +58,7 @@ public final class InitCommand extends OrdealCommand {
             names = "--from",
             paramLabel = "FILE",
             description =
-                    "Describe the application in this compose file, to run it in virtual time. No client program is needed.")
+                    "Describe the application in this compose file, to run it in simulation. No client program is needed.")
     private @Nullable Path compose;
 
     @Override

@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
         name = "explore",
         description = {
             "Searches for bugs in a deterministic simulation, then shrinks and explains them.",
-            "It makes many short runs (tries) in virtual time. It chooses their faults, load and settings itself, guided by what earlier tries covered."
+            "It makes many short runs (tries) in simulation. It chooses their faults, load and settings itself, guided by what earlier tries covered."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

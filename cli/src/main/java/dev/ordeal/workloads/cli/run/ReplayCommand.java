@@ -162,7 +162,7 @@ public final class ReplayCommand extends OrdealCommand {
         if (debug != null) {
             WrongArgument.when(
                     kind != ClusterKind.JVM,
-                    "--debug is for Java programs in virtual time: add --cluster one-jvm"
+                    "--debug is for Java programs in simulation: add --cluster one-jvm"
                             + " (docs/reference/debugging.md has other programs)");
             WrongArgument.when(debug < 1 || debug > 65_535, "--debug must be a port, such as 5005");
             record.debuggedAt(debug, at == null ? 0 : nanos(at));

@@ -28,11 +28,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
-/// `./ordeal bench virtual`: measures what a run in virtual time costs.
+/// `./ordeal bench virtual`: measures what a run in simulation costs.
 @Command(
         name = "virtual",
         description = {
-            "Measures the CPU time of runs in virtual time, one after the other, and the share of the tested programs.",
+            "Measures the CPU time of runs in simulation, one after the other, and the share of the tested programs.",
             "It takes the workload and options of run. Example: ordeal bench virtual register --system etcd --nodes 3 --time 2s"
         },
         sortOptions = false)
