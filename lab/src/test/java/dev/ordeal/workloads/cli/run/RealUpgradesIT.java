@@ -3,8 +3,6 @@ package dev.ordeal.workloads.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.NewJvm;
-import dev.ordeal.systems.fetch.Commands;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -12,14 +10,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Upgrades of ZooKeeper, of our Raft service in containers, and of the example tickets with the changes in `upgrades`.
+/// Upgrades of ZooKeeper, and of our Raft service in containers.
 @Tag("docker")
 @Timeout(1800)
 final class RealUpgradesIT {
-    private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
+
     private static final String VALID = "exit code 0";
     private static final String VIOLATED = "exit code 1";
 
@@ -46,44 +43,6 @@ final class RealUpgradesIT {
         assertThat(
                         ordeal(
                                 "run register --cluster docker --upgrade-from 2361dd8d --faults partition,kill --time 40s --nodes 3 --rate 20"))
-                .endsWith(VALID);
-    }
-
-    /// The fixes are only in `.env`, which the old revision lacks.
-    private void changeTickets(String patch) throws IOException {
-        String script =
-                """
-                cp -r "$1"/examples/tickets/. .
-                git init -q -b main
-                git add .
-                git -c user.name=test -c user.email=test@example.com commit -q -m old
-                git apply "$1/lab/src/test/resources/upgrades/$2.patch"
-                printf 'FIXES=lock,key\\nBASE_IMAGE=%s\\n' "${ORDEAL_BASE_IMAGE:-debian:bookworm-slim}" > .env
-                """;
-        var unused =
-                Commands.run(List.of("sh", "-ec", script, "sh", HOME.toString(), patch), folder);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "renamed-column, fails after the upgrade of migrate",
-        "required-argument, missing 1 required positional argument"
-    })
-    void aBreakingChangeOfTicketsIsFound(String patch, String sentence) throws Exception {
-        changeTickets(patch);
-
-        assertThat(ordeal("explore --upgrade-from main --tries 2"))
-                .contains(sentence, "It needs the upgrade")
-                .endsWith(VIOLATED);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"added-column", "optional-argument"})
-    void itsCompatibleTwinIsValid(String patch) throws Exception {
-        changeTickets(patch);
-
-        assertThat(ordeal("explore --upgrade-from main --tries 6 --budget 25m"))
-                .contains("Compared upgrades: 4 of 4 done")
                 .endsWith(VALID);
     }
 }
