@@ -49,16 +49,15 @@ final class ReleasedSerialFindingIT {
         String withOneCall = Files.readString(program).replace("os.path.exists(\"fixed\")", "True");
         Files.writeString(program, withOneCall);
         assertThat(ordeal("retest like.json --tries 4"))
-                .contains("UNDECIDED", "no call at which to disturb its pair")
-                .doesNotContain("time ran out");
-
-        Files.writeString(
-                program,
-                withOneCall.replace(
-                        "call(f\"POST", "call(f\"GET /counters/{words[1]}\"); call(f\"POST"));
-        assertThat(ordeal("retest like.json --tries 4"))
                 .contains("not found again")
                 .endsWith("exit code 0");
+
+        String withoutCalls =
+                withOneCall.replaceAll("call\\(f\"(GET|POST) [^\"]*\"\\)", "store(method, words)");
+        Files.writeString(program, withoutCalls);
+        assertThat(ordeal("retest like.json --tries 4"))
+                .contains("UNDECIDED", "no call at which to disturb its pair")
+                .doesNotContain("time ran out");
     }
 
     @Test
