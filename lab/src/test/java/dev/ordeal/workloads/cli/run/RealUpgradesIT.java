@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.NewJvm;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,7 +24,10 @@ final class RealUpgradesIT {
     @TempDir private Path folder;
 
     private String ordeal(String line) throws Exception {
-        return NewJvm.ordeal(folder, List.of((line + " --seed 1").split(" ")));
+        // As the launcher does. The revisions of our service are those of this checkout.
+        String home = "\"-Dordeal.home=" + System.getProperty("ordeal.home") + '"';
+        return NewJvm.ordeal(
+                folder, Map.of("JDK_JAVA_OPTIONS", home), List.of((line + " --seed 1").split(" ")));
     }
 
     @ParameterizedTest
