@@ -90,6 +90,8 @@ jobs:
         slice: ${{ fromJSON(needs.slices.outputs.names) }}
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          fetch-depth: 0 # the group upgrades builds an earlier revision
       - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with:
           distribution: temurin
