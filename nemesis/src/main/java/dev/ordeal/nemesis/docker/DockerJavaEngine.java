@@ -121,7 +121,7 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
                 docker.startContainerCmd(id).exec();
             } catch (RuntimeException e) {
                 streams.close();
-                LabelledResources.removeContainer(docker, id);
+                Removals.removeContainer(docker, id);
                 throw e;
             }
             return new HelperProcess(
@@ -129,7 +129,7 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
                     Channels.newOutputStream(streams.input.sink()),
                     () -> {
                         streams.close();
-                        LabelledResources.removeContainer(docker, id);
+                        Removals.removeContainer(docker, id);
                     });
         });
     }

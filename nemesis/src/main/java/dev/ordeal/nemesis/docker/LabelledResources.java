@@ -1,8 +1,6 @@
 package dev.ordeal.nemesis.docker;
 
 import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network;
 import com.github.dockerjava.core.DefaultDockerClientConfig;
@@ -22,9 +20,6 @@ import java.util.stream.Stream;
 /// The resources of a run in the Docker engine. Labels identify them, so that any later process can find and remove them.
 record LabelledResources(String run, Path directory) {
     private static final String RUN = OwnerLabels.RUN;
-
-    /// An engine that kills a container may keep it, and its networks, for a moment.
-    private static final int ATTEMPTS = 50;
 
     /// The tool's last requests may still be carried out after its death.
     private static final int ROUNDS = 3;
@@ -69,30 +64,8 @@ record LabelledResources(String run, Path directory) {
     static void remove(DockerClient docker, String run) {
         String label = RUN + "=" + run;
         containers(docker, label).parallelStream()
-                .forEach(container -> removeContainer(docker, container.getId()));
-        networks(docker, label)
-                .forEach(network -> insist(() -> docker.removeNetworkCmd(network.getId()).exec()));
-    }
-
-    static void removeContainer(DockerClient docker, String id) {
-        insist(() -> docker.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec());
-    }
-
-    private static void insist(Runnable removal) {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                removal.run();
-                return;
-            } catch (NotFoundException e) {
-                return;
-            } catch (DockerException e) {
-                // Another process removes it, or its containers are still being removed.
-                if (attempt == ATTEMPTS) {
-                    throw e;
-                }
-            }
-            LockSupport.parkNanos(100_000_000);
-        }
+                .forEach(container -> Removals.removeContainer(docker, container.getId()));
+        networks(docker, label).forEach(network -> Removals.removeNetwork(docker, network.getId()));
     }
 
     static List<Container> containers(DockerClient docker, String label) {
