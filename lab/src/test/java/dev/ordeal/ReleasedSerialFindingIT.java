@@ -47,10 +47,15 @@ final class ReleasedSerialFindingIT {
 
         Path program = project().resolve("likes.py");
         String withOneCall = Files.readString(program).replace("os.path.exists(\"fixed\")", "True");
-        Files.writeString(program, withOneCall);
-        assertThat(ordeal("retest like.json --tries 4"))
-                .contains("not found again")
-                .endsWith("exit code 0");
+        String withTwoCalls =
+                withOneCall.replace(
+                        "call(f\"POST", "call(f\"GET /counters/{words[1]}\"); call(f\"POST");
+        for (String fixed : List.of(withOneCall, withTwoCalls)) {
+            Files.writeString(program, fixed);
+            assertThat(ordeal("retest like.json --tries 4"))
+                    .contains("not found again")
+                    .endsWith("exit code 0");
+        }
 
         String withoutCalls =
                 withOneCall.replaceAll("call\\(f\"(GET|POST) [^\"]*\"\\)", "store(method, words)");

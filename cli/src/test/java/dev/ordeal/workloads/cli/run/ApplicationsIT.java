@@ -79,7 +79,7 @@ final class ApplicationsIT {
     @Test
     void theShopHasTwoBugsUntilTheyAreFixed() throws IOException {
         copy("shop", "node", "redis-server");
-        // The run depends on the build of Node.js, and only some kills fall into a payment.
+        // The run differs between environments, and only some kills fall into a payment.
         String load = "operations --time 20s --keys 3 --seed 3 --faults pause:api,kill:worker";
         assertThat(run(1, load))
                 .contains("both got piece", "was paid 2 times")
