@@ -15,8 +15,7 @@ public record EpisodeResults(int begun, List<Integer> reached, String earlyEnd)
         implements Serializable {
     public static final EpisodeResults NONE = new EpisodeResults(0, List.of(), "");
 
-    static EpisodeResults of(History history) {
-        List<EpisodeRecord> episodes = EpisodeRecord.allIn(history);
+    static EpisodeResults of(History history, List<EpisodeRecord> episodes) {
         boolean isBroken = !episodes.isEmpty() && !episodes.getLast().problem().isEmpty();
         return new EpisodeResults(
                 episodes.size(),

@@ -60,7 +60,8 @@ public record Measurements(
         History history = outcome.history();
         Services services = plan.spec().services();
         boolean isApplication = plan.isApplicationTry() && outcome.cut() == null;
-        LongPredicate isUnderLoad = underLoad(plan, history);
+        List<EpisodeRecord> episodes = EpisodeRecord.allIn(history);
+        LongPredicate isUnderLoad = underLoad(plan, history, episodes);
         List<Step> steps =
                 isApplication
                         ? RunTrace.ofApplication(outcome.trace().events(), services)
@@ -96,7 +97,7 @@ public record Measurements(
                         : null,
                 isApplication ? null : StartCost.of(plan, outcome).orElse(null),
                 Profile.of(plan, outcome).orElse(null),
-                EpisodeResults.of(history),
+                EpisodeResults.of(history, episodes),
                 SerialLesson.of(plan, outcome).orElse(null));
     }
 
@@ -110,8 +111,8 @@ public record Measurements(
     }
 
     /// Earlier events belong to the start of a service, and no request of the load provokes those that open the key of an episode.
-    private static LongPredicate underLoad(Scenario plan, History history) {
-        List<EpisodeRecord> episodes = EpisodeRecord.allIn(history);
+    private static LongPredicate underLoad(
+            Scenario plan, History history, List<EpisodeRecord> episodes) {
         long fromNanos =
                 episodes.isEmpty()
                         ? Features.phaseNanos(history, RunPhase.LOAD)
