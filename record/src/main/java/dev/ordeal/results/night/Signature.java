@@ -93,7 +93,8 @@ public record Signature(
                 + (victims().isEmpty() ? "" : " " + VICTIM + String.join(" and ", victims()));
     }
 
-    /// The title for a finding with this sentence. Its record may have shown that a stale read is a lost write, or the reverse.
+    /// The title for a finding with this sentence. Its record may have shown that a stale read is a lost write, or the reverse. Released
+    /// verdicts and journals store that only in the sentence.
     public String titleFor(String sentence) {
         String other = kind.equals(STALE_READ) ? LOST_WRITE : STALE_READ;
         boolean isRenamed =

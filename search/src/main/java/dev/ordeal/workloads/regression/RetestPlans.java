@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.regression;
 
 import dev.ordeal.checker.serial.Exposure;
-import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.PlanSource;
 import dev.ordeal.workloads.search.Try;
@@ -27,9 +26,7 @@ interface RetestPlans extends PlanSource {
                         plan.plan()
                                 .withMoreDemands(plan.spec().workload())
                                 .withAllFinalReads(plan.spec()));
-        if (stored.hasSerialEpisodes()
-                && regression.expected() != null
-                && regression.expected().check().equals(SerialCheck.NAME)) {
+        if (regression.expected() != null && stored.isSerialCheck(regression.expected().check())) {
             return new SerialTries(
                     stored,
                     Objects.requireNonNullElse(

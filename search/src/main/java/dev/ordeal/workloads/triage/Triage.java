@@ -2,7 +2,6 @@ package dev.ordeal.workloads.triage;
 
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.linear.Descriptions;
-import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.Inevitability;
@@ -132,7 +131,7 @@ public final class Triage {
     ///
     /// @return empty if the violation did not repeat
     public Optional<Triaged> run(Scenario plan, BugId bug) throws InterruptedException {
-        if (plan.hasSerialEpisodes() && bug.check().equals(SerialCheck.NAME)) {
+        if (plan.isSerialCheck(bug.check())) {
             return confirm(plan, bug, "", OF_SERIAL_CHECK::write)
                     .map(found -> identify(found, FaultKnowledge.CLASS));
         }

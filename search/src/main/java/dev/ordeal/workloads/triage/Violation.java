@@ -4,7 +4,6 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.serial.Anomaly;
-import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.ArrayList;
@@ -76,9 +75,7 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
                 allEvidence()
                         .map(evidence -> Symptoms.ofKind(bug.check(), evidence.kind()))
                         .toList();
-        if (bug.check().equals(SerialCheck.NAME)
-                && plan.hasSerialEpisodes()
-                && !symptoms.isEmpty()) {
+        if (plan.isSerialCheck(bug.check()) && !symptoms.isEmpty()) {
             return symptoms.stream().map(symptom -> BugId.of(plan, bug.check(), symptom)).toList();
         }
         return possibleBugs().stream()

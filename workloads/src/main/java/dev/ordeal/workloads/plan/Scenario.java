@@ -137,8 +137,22 @@ public record Scenario(
         return !hasSerialEpisodes() || roleOf(check) == CheckRole.NODES;
     }
 
-    /// Whether its episodes are those of the serial check. They prove something only together.
-    public boolean hasSerialEpisodes() {
+    /// The check that compares its episodes with each other; empty unless they are those of the serial check.
+    public Optional<SerialCheck> serialCheck() {
+        return hasSerialEpisodes() ? spec.finalChecks().serialCheck() : Optional.empty();
+    }
+
+    /// Whether this check compares its episodes, which then prove something only together. A user's check may have the same name.
+    public boolean isSerialCheck(String check) {
+        return check.equals(SerialCheck.NAME) && hasSerialEpisodes();
+    }
+
+    /// Whether final reads follow the load. Serial episodes bring their own reads.
+    public boolean hasFinalPhase() {
+        return !hasSerialEpisodes();
+    }
+
+    private boolean hasSerialEpisodes() {
         return !plan.episodes().isEmpty()
                 && Purpose.ofLabel(plan.episodes().getFirst().purpose()).isPresent();
     }

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.EpisodeRecord.Ending;
 import dev.ordeal.checker.serial.Purpose;
-import dev.ordeal.checker.serial.SerialKeys;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Episode;
@@ -77,11 +76,9 @@ final class EpisodeRunner {
         return earlier;
     }
 
-    /// The keys that need final reads because of the episodes. Serial episodes bring their own.
+    /// The keys that need final reads because of the episodes.
     List<String> keys() {
-        return openedKeys.stream()
-                .filter(key -> !unknownKeys.contains(key) && !SerialKeys.isKey(key))
-                .toList();
+        return openedKeys.stream().filter(key -> !unknownKeys.contains(key)).toList();
     }
 
     int sentRequests() {

@@ -61,19 +61,18 @@ public record SerialLesson(
 
     /// Empty unless the plan has serial episodes.
     public static Optional<SerialLesson> of(Scenario plan, Outcome outcome) {
-        if (!plan.hasSerialEpisodes()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                of(
-                                plan.spec().finalChecks().serialCheck().orElseThrow(),
-                                plan.plan().episodes(),
-                                outcome.history(),
-                                () ->
-                                        RunTrace.ofApplication(
-                                                outcome.trace().events(), plan.spec().services()),
-                                outcome.judgement())
-                        .withProblem(problem(plan, outcome)));
+        return plan.serialCheck()
+                .map(check ->
+                        of(
+                                        check,
+                                        plan.plan().episodes(),
+                                        outcome.history(),
+                                        () ->
+                                                RunTrace.ofApplication(
+                                                        outcome.trace().events(),
+                                                        plan.spec().services()),
+                                        outcome.judgement())
+                                .withProblem(problem(plan, outcome)));
     }
 
     /// @param run is only needed of a survey

@@ -174,7 +174,7 @@ final class AccountingTest {
         private Journal.Line nextTry() {
             Scenario plan = plans.plan(plans.tries());
             List<Episode> episodes = plan.plan().episodes();
-            SerialLesson lesson = plan.hasSerialEpisodes() ? answer(episodes, true) : null;
+            SerialLesson lesson = plan.serialCheck().isPresent() ? answer(episodes, true) : null;
 
             List<Integer> reached =
                     IntStream.range(0, episodes.size())
@@ -218,7 +218,7 @@ final class AccountingTest {
         /// Ends the search while a try is running.
         void cutShort(int index) {
             Scenario plan = plans.plan(index);
-            if (plan.hasSerialEpisodes()) {
+            if (plan.serialCheck().isPresent()) {
                 write(new Journal.Anomalies(index, answer(plan.plan().episodes(), false)));
             }
         }
