@@ -4,7 +4,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
-import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -120,7 +120,7 @@ final class Assumptions {
     /// @param reasons why the run proves nothing; empty if it tested something
     private Finding finding(List<String> reasons) {
         String tested =
-                Descriptions.many(succeeded, "operation") + " succeeded, " + refused + " refused";
+                Plural.plain(succeeded, "operation") + " succeeded, " + refused + " refused";
         if (!run.expectations().faults().isEmpty()) {
             tested +=
                     ", %s of %s planned strikes were effective"

@@ -5,7 +5,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
-import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -157,10 +157,10 @@ final class CutOffNodes {
         }
         List<String> served = new ArrayList<>();
         if (writes > 0) {
-            served.add("acknowledged " + Descriptions.many(writes, "write"));
+            served.add("acknowledged " + Plural.plain(writes, "write"));
         }
         if (reads > 0) {
-            served.add("answered " + Descriptions.many(reads, "read"));
+            served.add("answered " + Plural.plain(reads, "read"));
         }
         return String.format(
                 Locale.ROOT,

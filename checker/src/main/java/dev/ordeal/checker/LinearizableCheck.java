@@ -12,6 +12,7 @@ import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.linear.Linearizability;
 import dev.ordeal.checker.linear.Linearizability.PartResult;
 import dev.ordeal.checker.linear.Part;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.linear.Verifier;
 import dev.ordeal.checker.model.Bank;
 import dev.ordeal.checker.model.Call;
@@ -136,8 +137,7 @@ record LinearizableCheck(
 
     private Verdict violated(List<Evidence> evidence, RunRecord run) {
         int others = evidence.size() - 1;
-        String more =
-                others == 0 ? "" : " (and %s)".formatted(Descriptions.many(others, "more key"));
+        String more = others == 0 ? "" : " (and %s)".formatted(Plural.plain(others, "more key"));
         if (model instanceof Bank bank && run.expectations().minimumOperations() == 0) {
             more += BankSnapshots.overdraftHint(bank, run.history());
         }
@@ -174,8 +174,8 @@ record LinearizableCheck(
                     "every key has a witness, but playing them back was not finished: " + e.why());
         }
         overlooked.addAll(Overlooked.in(history, model));
-        String many = Descriptions.many(operations, "operation");
-        String keys = Descriptions.many(witnesses.size(), "key");
+        String many = Plural.plain(operations, "operation");
+        String keys = Plural.plain(witnesses.size(), "key");
         String are = operations == 1 ? "is" : "are";
         String sentence = "%s on %s %s linearizable as %s".formatted(many, keys, are, model.name());
         for (String warning : overlooked) {

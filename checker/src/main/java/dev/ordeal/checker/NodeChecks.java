@@ -16,7 +16,7 @@ import dev.ordeal.checker.commit.ElectionRules;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -144,7 +144,7 @@ final class NodeChecks {
                 check,
                 evidence,
                 open,
-                kept.formatted(Descriptions.many(nodes.size(), "node")),
+                kept.formatted(Plural.plain(nodes.size(), "node")),
                 Rule.of(Rule.Kind.ALGORITHM, broken),
                 details);
     }

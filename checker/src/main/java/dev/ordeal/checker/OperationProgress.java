@@ -9,6 +9,7 @@ import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -173,7 +174,7 @@ final class OperationProgress {
 
     private static String sentence(String what, int attempts, String error) {
         return "\"%s\" did not succeed after healing, in %s: %s"
-                .formatted(what, Descriptions.many(attempts, "attempt"), error);
+                .formatted(what, Plural.plain(attempts, "attempt"), error);
     }
 
     private String afterWaiting(long untilNanos) {

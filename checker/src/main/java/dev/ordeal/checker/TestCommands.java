@@ -9,7 +9,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
-import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -86,8 +86,7 @@ public final class TestCommands {
         }
         String valid =
                 "%s passed, %s could not tell"
-                        .formatted(
-                                Descriptions.many(commands.size() - unknown, "command"), unknown);
+                        .formatted(Plural.plain(commands.size() - unknown, "command"), unknown);
         return Finding.of(
                 NAME,
                 failures.values().stream().flatMap(TestCommands::firstOfEachTest).toList(),

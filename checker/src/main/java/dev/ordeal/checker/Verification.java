@@ -4,7 +4,7 @@ import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.linear.CoreVerifier;
-import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.linear.Verifier;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
@@ -103,7 +103,7 @@ public record Verification(String check, String verdict, String how, Optional<St
                 objection = CoreVerifier.refute(history, model, core);
             }
         }
-        String cores = Descriptions.many(violated.evidence().size(), "core");
+        String cores = Plural.plain(violated.evidence().size(), "core");
         String how = "tried all orders of %s of %s operations".formatted(cores, operations);
         return of(finding, how, objection);
     }

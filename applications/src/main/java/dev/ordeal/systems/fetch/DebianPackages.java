@@ -1,7 +1,6 @@
 package dev.ordeal.systems.fetch;
 
-import static dev.ordeal.checker.linear.Descriptions.many;
-
+import dev.ordeal.checker.linear.Plural;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +40,7 @@ record DebianPackages(List<String> names) implements Fetched.Source {
 
     @Override
     public String contents() {
-        String packages = many(names.size(), "Debian package");
+        String packages = Plural.plain(names.size(), "Debian package");
         try {
             List<String> command = new ArrayList<>(List.of("apt-get", "--print-uris", "download"));
             command.addAll(inThisRelease());

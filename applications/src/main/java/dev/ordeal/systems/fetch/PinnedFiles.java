@@ -1,7 +1,6 @@
 package dev.ordeal.systems.fetch;
 
-import static dev.ordeal.checker.linear.Descriptions.many;
-
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.systems.http.Http;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,7 +52,7 @@ record PinnedFiles(URI central, Path repository, ProxySelector proxies, List<Pin
     @Override
     public String contents() {
         long bytes = pins.stream().mapToLong(Pin::bytes).sum();
-        return many(pins.size(), "file") + " from Maven Central, " + size(bytes);
+        return Plural.plain(pins.size(), "file") + " from Maven Central, " + size(bytes);
     }
 
     static String size(long bytes) {

@@ -130,7 +130,7 @@ final class ContainerOps {
                                 .formatted(
                                         part.words(takings.getFirst()),
                                         takings.size() - 1,
-                                        Descriptions.many(additions, "time"));
+                                        Plural.plain(additions, "time"));
         return part.violated(sentence, takings);
     }
 }

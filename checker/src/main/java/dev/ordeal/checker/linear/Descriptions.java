@@ -24,11 +24,6 @@ public final class Descriptions {
 
     private Descriptions() {}
 
-    /// "1 operation", "2 operations".
-    public static String many(long count, String what) {
-        return count + " " + what + (count == 1 ? "" : "s");
-    }
-
     /// "a, b, and 3 more".
     public static String firstOf(List<String> items, int most, String separator) {
         int more = items.size() - most;

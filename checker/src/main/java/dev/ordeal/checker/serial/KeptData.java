@@ -3,7 +3,7 @@ package dev.ordeal.checker.serial;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Result;
-import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.serial.KeyHistory.Reads;
 import dev.ordeal.checker.serial.VersionBatch.Stage;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ final class KeptData {
         if (uncertainKeys > 0 && !atEnd.isEmpty()) {
             run.gaps.add(
                     "the reads of %s, on which a request had an unknown outcome or never succeeded"
-                            .formatted(Descriptions.many(uncertainKeys, "key")));
+                            .formatted(Plural.plain(uncertainKeys, "key")));
         }
         return compared;
     }

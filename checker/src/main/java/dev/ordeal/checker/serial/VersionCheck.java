@@ -8,7 +8,7 @@ import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
-import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.serial.VersionBatch.Stage;
 import java.util.List;
 import java.util.Map;
@@ -101,10 +101,9 @@ public final class VersionCheck {
                         new Verdict.Valid(
                                 "%s worked in %s, and %s ended as on each version alone"
                                         .formatted(
-                                                Descriptions.many(requests.size(), "request"),
-                                                Descriptions.many(
-                                                        mixed.states().size(), "mixed state"),
-                                                Descriptions.many(fields, "field"))),
+                                                Plural.plain(requests.size(), "request"),
+                                                Plural.plain(mixed.states().size(), "mixed state"),
+                                                Plural.plain(fields, "field"))),
                         Map.of())
                 .withWarnings(run.gaps.isEmpty() ? List.of() : List.of(gaps));
     }

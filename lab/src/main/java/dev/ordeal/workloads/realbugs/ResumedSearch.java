@@ -2,7 +2,7 @@ package dev.ordeal.workloads.realbugs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.RunDirectory;
@@ -114,7 +114,7 @@ final class ResumedSearch {
             int nodes = PlanJson.read(Files.readString(plan)).spec().nodes();
             findings.add(
                     new Finding(
-                            Descriptions.many(nodes, "node")
+                            Plural.plain(nodes, "node")
                                     + ", "
                                     + discovery.path("cause").asText()
                                     + (discovery.path("hasPowerFailure").asBoolean()

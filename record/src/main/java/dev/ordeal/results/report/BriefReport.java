@@ -4,6 +4,7 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.RunFacts;
 import java.util.ArrayList;

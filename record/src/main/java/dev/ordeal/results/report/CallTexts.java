@@ -1,6 +1,7 @@
 package dev.ordeal.results.report;
 
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RecordedExchange;
 import java.util.Comparator;
 import java.util.List;

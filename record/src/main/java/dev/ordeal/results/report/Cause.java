@@ -3,6 +3,7 @@ package dev.ordeal.results.report;
 import static dev.ordeal.results.report.Descriptions.at;
 
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RelevantLogLines;
 import dev.ordeal.results.record.RunFacts;

@@ -6,6 +6,7 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.KeyResult;
 import dev.ordeal.checker.Titles;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.linear.Plural;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

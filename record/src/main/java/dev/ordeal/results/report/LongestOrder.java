@@ -9,6 +9,7 @@ import dev.ordeal.checker.KeyResult;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
 import java.util.ArrayList;

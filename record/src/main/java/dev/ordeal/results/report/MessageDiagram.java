@@ -5,6 +5,7 @@ import static dev.ordeal.results.report.Descriptions.cut;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RecordedMessage;
 import dev.ordeal.results.record.RecordedMessages;
 import dev.ordeal.results.record.RunFacts;

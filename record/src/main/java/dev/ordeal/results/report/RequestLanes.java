@@ -1,6 +1,7 @@
 package dev.ordeal.results.report;
 
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.report.CallWeights.Weight;
 import java.util.ArrayList;

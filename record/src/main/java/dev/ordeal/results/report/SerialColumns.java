@@ -1,6 +1,7 @@
 package dev.ordeal.results.report;
 
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.serial.Anomaly;
 import java.util.ArrayList;
 import java.util.List;

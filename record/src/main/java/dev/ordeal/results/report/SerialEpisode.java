@@ -5,6 +5,7 @@ import static dev.ordeal.results.report.Descriptions.code;
 import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.SerialCheck;

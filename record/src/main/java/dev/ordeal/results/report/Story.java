@@ -12,6 +12,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.MessagePlanned;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RunFacts;
 import java.util.ArrayList;
 import java.util.Collections;

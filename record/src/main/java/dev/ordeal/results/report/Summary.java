@@ -6,6 +6,7 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Plural;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

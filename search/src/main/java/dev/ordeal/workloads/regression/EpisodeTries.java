@@ -3,7 +3,7 @@ package dev.ordeal.workloads.regression;
 import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Printable;
-import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
@@ -270,7 +270,7 @@ final class EpisodeTries implements RetestPlans {
                 (finished == 0
                                 ? ""
                                 : ", with %s of its episode"
-                                        .formatted(Descriptions.many(reached, "variant")))
+                                        .formatted(Plural.plain(reached, "variant")))
                         + (isCallGone
                                 ? " at today's calls, because %s no longer comes"
                                         .formatted(
@@ -282,7 +282,7 @@ final class EpisodeTries implements RetestPlans {
                         + (open.isEmpty()
                                 ? ""
                                 : "; --tries left out %s"
-                                        .formatted(Descriptions.many(open.size(), "variant")))
+                                        .formatted(Plural.plain(open.size(), "variant")))
                         + (leftOutTriggers > 0
                                 ? "; the fault fell at only %s of %s moments"
                                         .formatted(
@@ -294,8 +294,7 @@ final class EpisodeTries implements RetestPlans {
                     words,
                     Optional.of(
                             "time ran out with %s of the episode left: give it a longer budget"
-                                    .formatted(
-                                            Descriptions.many(waiting + open.size(), "variant"))));
+                                    .formatted(Plural.plain(waiting + open.size(), "variant"))));
         }
         return new Extent(
                 words,

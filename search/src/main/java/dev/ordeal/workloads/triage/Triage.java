@@ -1,7 +1,7 @@
 package dev.ordeal.workloads.triage;
 
 import dev.ordeal.checker.Judgement;
-import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.Inevitability;
@@ -169,9 +169,9 @@ public final class Triage {
                 "%s in %s to %s and %s"
                         .formatted(
                                 shrunk.end().inWords(),
-                                Descriptions.many(shrunk.runs(), "run"),
-                                Descriptions.many(shrunk.strikes(), "strike"),
-                                Descriptions.many(shrunk.operations(), "operation")));
+                                Plural.plain(shrunk.runs(), "run"),
+                                Plural.plain(shrunk.strikes(), "strike"),
+                                Plural.plain(shrunk.operations(), "operation")));
         Optional<Inevitability> moment = explain(shrunk);
         Optional<TestedCause> cause = testCause(shrunk);
         TriageNotes notes =

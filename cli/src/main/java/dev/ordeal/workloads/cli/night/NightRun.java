@@ -1,10 +1,10 @@
 package dev.ordeal.workloads.cli.night;
 
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Sightings;
-import dev.ordeal.results.report.Plural;
 import dev.ordeal.workloads.campaign.Shard;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -2,10 +2,10 @@ package dev.ordeal.workloads.cli.night;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.StoredJson;
-import dev.ordeal.results.report.Plural;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.campaign.ShardedCampaign;
 import dev.ordeal.workloads.cli.run.SearchMerge;

@@ -3,10 +3,10 @@ package dev.ordeal.workloads.cli.night;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Signatures;
-import dev.ordeal.results.report.Plural;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.systems.fetch.Commands;
 import dev.ordeal.workloads.campaign.ShardedCampaign;

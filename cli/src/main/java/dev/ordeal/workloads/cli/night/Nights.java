@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.cli.night;
 
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Campaign;
 import dev.ordeal.results.night.Night.Seen;
@@ -7,7 +8,6 @@ import dev.ordeal.results.night.Night.State;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.record.Folders;
-import dev.ordeal.results.report.Plural;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.cli.night.Campaign.Kind;
 import dev.ordeal.workloads.search.Tally;

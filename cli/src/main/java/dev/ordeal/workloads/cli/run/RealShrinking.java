@@ -1,8 +1,8 @@
 package dev.ordeal.workloads.cli.run;
 
 import static dev.ordeal.checker.linear.Descriptions.length;
-import static dev.ordeal.checker.linear.Descriptions.many;
 
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.workloads.cli.terminal.Interrupt;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.plan.Scenario;
@@ -85,9 +85,9 @@ record RealShrinking(Scenario given, Path results, int maxRuns, Duration time, P
     private static String size(Scenario scenario) {
         return "%s, %s, %s and %s"
                 .formatted(
-                        many(scenario.strikes().size(), "strike"),
-                        many(ChanceShrinker.keys(scenario).size(), "key"),
-                        many(scenario.spec().clients(), "client"),
+                        Plural.plain(scenario.strikes().size(), "strike"),
+                        Plural.plain(ChanceShrinker.keys(scenario).size(), "key"),
+                        Plural.plain(scenario.spec().clients(), "client"),
                         length(scenario.spec().time().toNanos()));
     }
 

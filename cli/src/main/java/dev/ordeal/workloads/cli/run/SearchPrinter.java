@@ -1,7 +1,7 @@
 package dev.ordeal.workloads.cli.run;
 
 import dev.ordeal.checker.history.Printable;
-import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.cli.terminal.ProgressLine;
@@ -56,7 +56,7 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
 
     @Override
     public void progress(int runs, Scenario smallest) {
-        line.printIfDue("shrinking: " + Descriptions.many(runs, "run"));
+        line.printIfDue("shrinking: " + Plural.plain(runs, "run"));
     }
 
     @Override

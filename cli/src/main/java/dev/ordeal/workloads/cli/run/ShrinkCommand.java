@@ -1,8 +1,8 @@
 package dev.ordeal.workloads.cli.run;
 
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.results.report.Plural;
 import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.Interrupt;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;

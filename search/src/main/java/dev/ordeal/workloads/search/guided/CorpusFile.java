@@ -3,7 +3,7 @@ package dev.ordeal.workloads.search.guided;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.plan.PlanJson;
@@ -138,8 +138,7 @@ record CorpusFile(
                 return "the corpus of the last search is not used, because the description has changed";
             }
             long added = stored.plans.stream().filter(plan -> add(plan, corpus, space)).count();
-            return "starting from the corpus of the last search: "
-                    + Descriptions.many(added, "plan");
+            return "starting from the corpus of the last search: " + Plural.plain(added, "plan");
         } catch (IOException e) {
             return "the corpus of the last search cannot be read: "
                     + Failure.oneLine(String.valueOf(e.getMessage()));

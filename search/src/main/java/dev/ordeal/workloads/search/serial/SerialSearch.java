@@ -1,6 +1,6 @@
 package dev.ordeal.workloads.search.serial;
 
-import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.checker.serial.PairResult;
 import dev.ordeal.checker.serial.Purpose;
@@ -339,7 +339,7 @@ public final class SerialSearch {
             list.remark(
                     Topic.LEFT_OUT,
                     "races of %s without common data"
-                            .formatted(Descriptions.many(independentPairs, "pair")));
+                            .formatted(Plural.plain(independentPairs, "pair")));
         }
         if (!supply.check.starts().isEmpty()) {
             list.remark(Topic.LEFT_OUT, "races of operations with  at: start");
