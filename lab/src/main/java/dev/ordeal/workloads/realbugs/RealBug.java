@@ -31,33 +31,28 @@ public record RealBug(
     }
 
     /// A run in virtual time.
-    ///
-    /// @param pace how long faults and gaps last, in the form of `--pace`; empty: the usual times
-    public record BySeed(Setting setting, long seed, String pace) {
+    public record BySeed(Setting setting, long seed) {
         String command() {
-            return setting.command(seed) + (pace.isEmpty() ? "" : " --pace " + pace);
+            return setting.command(seed);
         }
 
         private BySeed of(Setting other) {
-            return new BySeed(setting.of(other.system()), seed, pace);
+            return new BySeed(setting.of(other.system()), seed);
         }
     }
 
     /// The same bug, which this seed finds in virtual time.
     RealBug bySeed(long seed, String faults, Duration time) {
-        return bySeed(seed, faults, time, "");
+        return bySeed(seed, red.inVirtualTime("one-jvm", faults, time));
     }
 
-    /// @param pace see [BySeed]
-    RealBug bySeed(long seed, String faults, Duration time, String pace) {
-        BySeed run = new BySeed(red.inVirtualTime("one-jvm", faults, time), seed, pace);
-        return new RealBug(id, what, kind, thread, red, green, run);
+    RealBug bySeed(long seed, Setting simulated) {
+        return new RealBug(id, what, kind, thread, red, green, new BySeed(simulated, seed));
     }
 
     /// The same bug, which this seed finds in virtual time, with the programs as they are.
     RealBug bySeedOfPrograms(long seed, String faults, Duration time) {
-        BySeed run = new BySeed(red.inVirtualTime("virtual", faults, time), seed, "");
-        return new RealBug(id, what, kind, thread, red, green, run);
+        return bySeed(seed, red.inVirtualTime("virtual", faults, time));
     }
 
     /// The run in virtual time that finds nothing, because its version or mode keeps the promise; empty if there is none.

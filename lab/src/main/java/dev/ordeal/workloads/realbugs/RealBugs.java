@@ -52,8 +52,11 @@ public final class RealBugs {
             new Setting("jgroups-raft@1.0.13", "register", "partition:leader", "jvm", 3, ISOLATED)
                     .with(4, 60);
 
+    /// The control waits for all replicas, so it answers only after Sentinel has turned the old primary into one.
     private static final Setting REDIS =
-            new Setting("redis", "set", "partition:leader", "netns", 3, Duration.ofSeconds(30));
+            new Setting("redis", "set", "partition:leader", "netns", 3, Duration.ofSeconds(30))
+                    .paced(2, 30);
+
     private static final Setting RATIS =
             new Setting("ratis", "register", "partition,pause", "netns", 3, SHORT);
 
@@ -82,7 +85,8 @@ public final class RealBugs {
     private static final Setting GALERA =
             new Setting("galera", "list-append", "none", "process", 3, SHORT);
 
-    /// Partitions last longer than usual, because members take seconds to notice that another one is unreachable.
+    /// Partitions last longer than usual, because members take seconds to notice that another one is unreachable. So do the gaps,
+    /// or the control would answer nothing.
     private static final Setting HAZELCAST =
             new Setting(
                             "hazelcast@3.12.13",
@@ -91,7 +95,7 @@ public final class RealBugs {
                             "netns",
                             3,
                             Duration.ofSeconds(45))
-                    .with(7, 150);
+                    .paced(6, 30);
 
     private static final String HAZELCAST_ANALYSIS = "https://jepsen.io/analyses/hazelcast-3-8-3";
 
@@ -128,7 +132,11 @@ public final class RealBugs {
                                     "https://github.com/jgroups-extras/jgroups-raft/pull/372",
                                     JGROUPS_ISOLATED,
                                     JGROUPS_NOT_ISOLATED)
-                            .bySeed(1, "partition:leader", ISOLATED, "5s,1s"),
+                            .bySeed(
+                                    1,
+                                    JGROUPS_ISOLATED
+                                            .inVirtualTime("one-jvm", "partition:leader", ISOLATED)
+                                            .paced(5, 1)),
                     new RealBug(
                                     "hazelcast-ids",
                                     "an atomic long gives the same id twice after a partition",

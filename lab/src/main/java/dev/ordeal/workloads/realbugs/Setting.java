@@ -16,6 +16,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// The settings of the runs on one side of a real bug.
 ///
@@ -28,6 +29,7 @@ import java.time.Duration;
 /// @param lasting the duration of each strike, as a multiple of the usual one; larger for systems that take long to notice a
 /// fault
 /// @param rate operations per second
+/// @param pace the durations of faults and gaps in whole seconds, in place of `lasting`; null: the usual ones
 public record Setting(
         String system,
         String workload,
@@ -36,7 +38,8 @@ public record Setting(
         int nodes,
         Duration time,
         int lasting,
-        double rate) {
+        double rate,
+        FaultPace.@Nullable Chosen pace) {
     /// Settings with the usual rate and the usual duration of faults.
     public Setting(
             String system,
@@ -45,34 +48,44 @@ public record Setting(
             String cluster,
             int nodes,
             Duration time) {
-        this(system, workload, faults, cluster, nodes, time, 1, RunDefaults.RATE);
+        this(system, workload, faults, cluster, nodes, time, 1, RunDefaults.RATE, null);
     }
 
     /// The same settings for another version or mode.
     public Setting of(String other) {
-        return new Setting(other, workload, faults, cluster, nodes, time, lasting, rate);
+        return new Setting(other, workload, faults, cluster, nodes, time, lasting, rate, pace);
     }
 
     /// The same settings with another workload.
     public Setting with(String otherWorkload) {
-        return new Setting(system, otherWorkload, faults, cluster, nodes, time, lasting, rate);
+        return new Setting(
+                system, otherWorkload, faults, cluster, nodes, time, lasting, rate, pace);
     }
 
     /// The same settings with longer faults and another rate.
     Setting with(int longer, double operations) {
-        return new Setting(system, workload, faults, cluster, nodes, time, longer, operations);
+        return new Setting(
+                system, workload, faults, cluster, nodes, time, longer, operations, pace);
+    }
+
+    /// The same settings with this `--pace`.
+    Setting paced(int faultSeconds, int gapSeconds) {
+        FaultPace.Chosen chosen =
+                new FaultPace.Chosen(
+                        Duration.ofSeconds(faultSeconds), Duration.ofSeconds(gapSeconds));
+        return new Setting(system, workload, faults, cluster, nodes, time, 1, rate, chosen);
     }
 
     /// The same settings with another duration of the load.
     Setting lasting(Duration load) {
-        return new Setting(system, workload, faults, cluster, nodes, load, lasting, rate);
+        return new Setting(system, workload, faults, cluster, nodes, load, lasting, rate, pace);
     }
 
-    /// The same settings in virtual time, with faults of usual length.
+    /// The same settings in virtual time, with faults of usual length unless they have a pace.
     ///
     /// @param virtual the kind of cluster: `virtual` or `one-jvm`
     Setting inVirtualTime(String virtual, String otherFaults, Duration load) {
-        return new Setting(system, workload, otherFaults, virtual, nodes, load, 1, rate);
+        return new Setting(system, workload, otherFaults, virtual, nodes, load, 1, rate, pace);
     }
 
     /// The specification of one run.
@@ -117,11 +130,11 @@ public record Setting(
 
     private Scenario scenario(RunSpec spec) {
         return Scenario.of(spec, Conditions.calm(SimulatedSystems.tuning(system)))
-                .with(RunPlan.of(spec, OperationMix.NONE, new FaultPace(lasting, 1)))
+                .with(RunPlan.of(spec, OperationMix.NONE, new FaultPace(lasting, 1, false, pace)))
                 .withDisk(DiskKind.drawn(spec.seed()));
     }
 
-    /// The command that repeats the run. With longer faults that is `ordeal real-bugs`, because `ordeal run` cannot set their
+    /// The command that repeats the run. With longer faults that is `ordeal real-bugs`, because `ordeal run` cannot scale their
     /// duration.
     ///
     /// @param id the id of the bug
@@ -136,7 +149,7 @@ public record Setting(
         String rest = system.substring(parts[0].length());
         int mode = rest.indexOf(Systems.MODE);
         String version = mode < 0 ? rest : rest.substring(0, mode);
-        return "./ordeal run %s --system %s%s%s%s --cluster %s --nodes %s --time %ss%s --seed %s"
+        return "./ordeal run %s --system %s%s%s%s --cluster %s --nodes %s --time %ss%s --seed %s%s"
                 .formatted(
                         workload,
                         parts[0],
@@ -147,6 +160,12 @@ public record Setting(
                         nodes,
                         time.toSeconds(),
                         rate == RunDefaults.RATE ? "" : " --rate " + Math.round(rate),
-                        seed);
+                        seed,
+                        pace == null
+                                ? ""
+                                : " --pace %ss,%ss"
+                                        .formatted(
+                                                pace.lasting().toSeconds(),
+                                                pace.gap().toSeconds()));
     }
 }
