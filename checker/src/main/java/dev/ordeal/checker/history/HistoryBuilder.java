@@ -24,7 +24,7 @@ public final class HistoryBuilder {
 
     /// The columns of a history, with an element for each operation.
     static final class Columns implements Cloneable {
-        private static final int FIRST_CAPACITY = 1 << 9;
+        private static final int FIRST_CAPACITY = 16;
 
         final Values values = new Values();
         final Values names = new Values();

@@ -32,7 +32,10 @@ public final class Values {
     private static final int MAX_BYTES = Integer.MAX_VALUE - 16;
     private static final int REMEMBERED = 1 << 10;
     private static final int MAX_REMEMBERED = 1 << 9;
-    private static final int RECENT_BITS = 10;
+    private static final int MAX_RECENT = 1 << 10;
+
+    /// All arrays begin small, because clearing large ones takes longer than judging a short history.
+    private static final int FIRST_CAPACITY = 16;
 
     private static final VarHandle LONGS =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -50,21 +53,21 @@ public final class Values {
     /// A number that is not a `long`, as text in [canonical form][Numbers#exact].
     private static final byte TAG_NUMBER = 8;
 
-    private byte[] bytes = new byte[1 << 12];
-    private int[] offsets = new int[(1 << 8) + 1];
+    private byte[] bytes = new byte[8 * FIRST_CAPACITY];
+    private int[] offsets = new int[FIRST_CAPACITY + 1];
     private int size;
 
     /// A cache of texts and short lists of texts among the first numbers, which judges need again and again. Objects from several
     /// threads are equal and immutable.
-    private final @Nullable Object[] remembered = new @Nullable Object[REMEMBERED];
+    private @Nullable Object[] remembered = new @Nullable Object[FIRST_CAPACITY];
 
     /// The last texts, each at its hash, with their numbers. Names, keys and elements of growing lists are added repeatedly.
-    private final @Nullable String[] recent = new String[1 << RECENT_BITS];
+    private @Nullable String[] recent = new String[FIRST_CAPACITY];
 
-    private final int[] recentNumbers = new int[1 << RECENT_BITS];
+    private int[] recentNumbers = new int[FIRST_CAPACITY];
 
     /// A hash table with open addressing: the upper half has the hash, the lower half the number plus one; 0 is free.
-    private long[] table = new long[1 << 9];
+    private long[] table = new long[2 * FIRST_CAPACITY];
 
     public Values() {
         ofTag(TAG_ABSENT);
@@ -124,8 +127,14 @@ public final class Values {
 
     public int ofText(String text) {
         // Texts that count up ("17", "18") have similar hashes; multiplication spreads them.
-        int place = (text.hashCode() * 0x9E3779B9) >>> (Integer.SIZE - RECENT_BITS);
+        int place =
+                (text.hashCode() * 0x9E3779B9) >>> Integer.numberOfLeadingZeros(recent.length - 1);
         if (!text.equals(recent[place])) {
+            if (recent[place] != null && recent.length < MAX_RECENT) {
+                recent = new String[2 * recent.length];
+                recentNumbers = new int[recent.length];
+                return ofText(text);
+            }
             recentNumbers[place] = ofBytes(TAG_TEXT, text);
             recent[place] = text;
         }
@@ -396,6 +405,9 @@ public final class Values {
     }
 
     private void grow() {
+        if (remembered.length < REMEMBERED) {
+            remembered = new @Nullable Object[2 * remembered.length];
+        }
         long[] old = table;
         table = new long[old.length * 2];
         int mask = table.length - 1;
