@@ -157,7 +157,7 @@ public record Patience(Duration ofDeclared, Duration ofPrograms, Duration ofProg
     /// A duplicate can come late too, so some tries of a search read again later.
     public static Scenario inTry(long index, Scenario plan) {
         if ((index + 1) % TRIES_PER_WAIT != 0
-                || !plan.hasFinalPhase()
+                || plan.endsWithLoad()
                 || of(plan).ofWork().isZero()) {
             return plan;
         }

@@ -147,12 +147,12 @@ public record Scenario(
         return check.equals(SerialCheck.NAME) && hasSerialEpisodes();
     }
 
-    /// Whether final reads follow the load. Serial episodes bring their own reads.
-    public boolean hasFinalPhase() {
-        return !hasSerialEpisodes();
+    /// Whether the run has no final reads. Serial episodes bring their own.
+    public boolean endsWithLoad() {
+        return hasSerialEpisodes();
     }
 
-    private boolean hasSerialEpisodes() {
+    public boolean hasSerialEpisodes() {
         return !plan.episodes().isEmpty()
                 && Purpose.ofLabel(plan.episodes().getFirst().purpose()).isPresent();
     }

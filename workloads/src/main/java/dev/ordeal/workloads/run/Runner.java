@@ -228,7 +228,7 @@ public final class Runner {
         }
         recoveryTime = Patience.of(scenario).ofProgress();
         checksProgress = scenario.checks().contains(DescribedWorkload.PROGRESS_CHECK);
-        endsWithLoad = !scenario.hasFinalPhase();
+        endsWithLoad = scenario.endsWithLoad();
         if (!endsWithLoad && (programs != null || !spec.finalChecks().declared().isEmpty())) {
             finalRounds =
                     new FinalRounds(

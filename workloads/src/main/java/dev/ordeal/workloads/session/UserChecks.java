@@ -127,7 +127,7 @@ public record UserChecks(
                 patience.ofDeclared().toSeconds(),
                 !plan.rules().hasLegacyReads(),
                 earlier,
-                plan.serialCheck().isPresent() ? spec.finalChecks().serial() : null,
+                plan.serialCheck().orElse(null),
                 spec.versionComparison().isPresent());
     }
 
