@@ -96,9 +96,9 @@ public record Measurements(
                         ? Calibration.of(outcome, services, beforeFaults(steps, history))
                         : null,
                 isApplication ? null : StartCost.of(plan, outcome).orElse(null),
-                Profile.of(plan, outcome).orElse(null),
+                ProfileReader.read(plan, outcome, episodes).orElse(null),
                 EpisodeResults.of(history, episodes),
-                SerialLesson.of(plan, outcome).orElse(null));
+                plan.hasSerialEpisodes() ? SerialLesson.of(plan, outcome, episodes) : null);
     }
 
     private static List<Step> beforeFaults(List<Step> steps, History history) {

@@ -1,13 +1,10 @@
 package dev.ordeal.workloads.search.application;
 
-import dev.ordeal.workloads.execute.Outcome;
-import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.trace.Role;
 import java.io.Serializable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /// What the operations of an application do, as a [Survey] has seen it. A journal stores these components.
@@ -30,11 +27,6 @@ public record Profile(
         implements Serializable {
     public record Costs(long ofStart, long ofRestart, long ofOperation, long ofIdleSecond)
             implements Serializable {}
-
-    /// Empty unless the plan is a survey, and has run to its end.
-    public static Optional<Profile> of(Scenario survey, Outcome outcome) {
-        return ProfileReader.read(survey, outcome);
-    }
 
     /// Whether a service syncs files, or is called in another protocol than HTTP.
     boolean holdsData(String service) {

@@ -81,8 +81,8 @@ final class ProfileReader {
         }
     }
 
-    static Optional<Profile> read(Scenario survey, Outcome outcome) {
-        List<EpisodeRecord> episodes = EpisodeRecord.allIn(outcome.history());
+    /// Empty unless the plan is a survey, and has run to its end.
+    static Optional<Profile> read(Scenario survey, Outcome outcome, List<EpisodeRecord> episodes) {
         boolean isWhole =
                 outcome.cut() == null
                         && !episodes.isEmpty()

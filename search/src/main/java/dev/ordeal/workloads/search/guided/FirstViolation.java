@@ -65,7 +65,7 @@ public final class FirstViolation {
                 return true;
             }
             serial.learnConfirmation(
-                    turn.get().experiments(), SerialLesson.of(plan, done.outcome()).orElseThrow());
+                    turn.get().experiments(), SerialLesson.of(plan, done.outcome()));
         }
         return false;
     }

@@ -54,7 +54,7 @@ record Observation(
                 };
         String cause =
                 result == ExitCode.UNDECIDED && done.doubt().isEmpty()
-                        ? (done.plan().serialCheck().isPresent()
+                        ? (done.plan().hasSerialEpisodes()
                                         ? HarmlessCause.SERIAL_STEP
                                         : HarmlessCause.TOO_HARSH)
                                 .stored

@@ -147,7 +147,7 @@ final class SearchTriage {
             SearchSummary.Doubt doubt = null;
             try (SharedRecord record = new SharedRecord(plan, folder)) {
                 Outcome outcome = record.run(interrupt, listener::confirming);
-                lesson = SerialLesson.of(plan, outcome).orElseThrow();
+                lesson = SerialLesson.of(plan, outcome);
                 page.countChecks(outcome);
                 List<BugId> others = new ArrayList<>();
                 for (BugId bug : BugId.allIn(plan, outcome.judgement())) {

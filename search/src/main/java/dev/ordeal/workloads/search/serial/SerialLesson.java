@@ -18,7 +18,6 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -59,26 +58,30 @@ public record SerialLesson(
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> grownTables)
             implements Serializable {}
 
-    /// Empty unless the plan has serial episodes.
-    public static Optional<SerialLesson> of(Scenario plan, Outcome outcome) {
-        return plan.serialCheck()
-                .map(check ->
-                        of(
-                                        check,
-                                        plan.plan().episodes(),
-                                        outcome.history(),
-                                        () ->
-                                                RunTrace.ofApplication(
-                                                        outcome.trace().events(),
-                                                        plan.spec().services()),
-                                        outcome.judgement())
-                                .withProblem(problem(plan, outcome)));
+    /// @throws java.util.NoSuchElementException unless the plan has serial episodes and a check that compares them
+    public static SerialLesson of(Scenario plan, Outcome outcome) {
+        return of(plan, outcome, EpisodeRecord.allIn(outcome.history()));
+    }
+
+    /// The same, for a caller that has read the episodes of the history.
+    public static SerialLesson of(Scenario plan, Outcome outcome, List<EpisodeRecord> ran) {
+        return of(
+                        plan.serialCheck().orElseThrow(),
+                        plan.plan().episodes(),
+                        ran,
+                        outcome.history(),
+                        () ->
+                                RunTrace.ofApplication(
+                                        outcome.trace().events(), plan.spec().services()),
+                        outcome.judgement())
+                .withProblem(problem(plan, outcome, ran));
     }
 
     /// @param run is only needed of a survey
     static SerialLesson of(
             SerialCheck check,
             List<Episode> episodes,
+            List<EpisodeRecord> ran,
             History history,
             Supplier<RunTrace> run,
             Judgement judgement) {
@@ -87,7 +90,7 @@ public record SerialLesson(
         Traces.OtherJobs otherJobs = Traces.OtherJobs.NONE;
         if (episodes.stream().map(Episode::purpose).noneMatch(Purpose.TEST_LABELS::contains)) {
             SerialHistory serial = new SerialHistory(check, history);
-            Traces traces = Traces.of(episodes, EpisodeRecord.allIn(history), run.get());
+            Traces traces = Traces.of(episodes, ran, run.get());
             traces.requests()
                     .forEach((key, trace) ->
                             samples.put(
@@ -126,8 +129,7 @@ public record SerialLesson(
                         PairResult.notCompared("", List.of(key), "its key could not be created"));
     }
 
-    private static String problem(Scenario plan, Outcome outcome) {
-        List<EpisodeRecord> ran = EpisodeRecord.allIn(outcome.history());
+    private static String problem(Scenario plan, Outcome outcome, List<EpisodeRecord> ran) {
         if (outcome.cut() != null) {
             return outcome.cut().reason();
         }

@@ -60,6 +60,7 @@ final class TinyRun {
         return SerialLesson.of(
                 check,
                 episodes,
+                EpisodeRecord.allIn(history),
                 history,
                 () -> RunTrace.ofApplication(run.events, spec.services()),
                 new Judgement(List.of(check.judge(history))));
