@@ -16,7 +16,6 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
 /// The settings of the runs on one side of a real bug.
 ///
@@ -26,10 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// @param cluster the kind of cluster, in the form of `--cluster`
 /// @param nodes the number of nodes
 /// @param time the duration of load and faults in one run
-/// @param lasting the duration of each strike, as a multiple of the usual one; larger for systems that take long to notice a
-/// fault
 /// @param rate operations per second
-/// @param pace the durations of faults and gaps in whole seconds, in place of `lasting`; null: the usual ones
+/// @param pace the durations of faults and gaps; longer for systems that take long to notice a fault
 public record Setting(
         String system,
         String workload,
@@ -37,9 +34,8 @@ public record Setting(
         String cluster,
         int nodes,
         Duration time,
-        int lasting,
         double rate,
-        FaultPace.@Nullable Chosen pace) {
+        FaultPace pace) {
     /// Settings with the usual rate and the usual duration of faults.
     public Setting(
             String system,
@@ -48,44 +44,50 @@ public record Setting(
             String cluster,
             int nodes,
             Duration time) {
-        this(system, workload, faults, cluster, nodes, time, 1, RunDefaults.RATE, null);
+        this(system, workload, faults, cluster, nodes, time, RunDefaults.RATE, FaultPace.USUAL);
     }
 
     /// The same settings for another version or mode.
     public Setting of(String other) {
-        return new Setting(other, workload, faults, cluster, nodes, time, lasting, rate, pace);
+        return new Setting(other, workload, faults, cluster, nodes, time, rate, pace);
     }
 
     /// The same settings with another workload.
     public Setting with(String otherWorkload) {
-        return new Setting(
-                system, otherWorkload, faults, cluster, nodes, time, lasting, rate, pace);
+        return new Setting(system, otherWorkload, faults, cluster, nodes, time, rate, pace);
     }
 
     /// The same settings with longer faults and another rate.
     Setting with(int longer, double operations) {
         return new Setting(
-                system, workload, faults, cluster, nodes, time, longer, operations, pace);
+                system,
+                workload,
+                faults,
+                cluster,
+                nodes,
+                time,
+                operations,
+                new FaultPace(longer, 1));
     }
 
     /// The same settings with this `--pace`.
     Setting paced(int faultSeconds, int gapSeconds) {
-        FaultPace.Chosen chosen =
-                new FaultPace.Chosen(
-                        Duration.ofSeconds(faultSeconds), Duration.ofSeconds(gapSeconds));
-        return new Setting(system, workload, faults, cluster, nodes, time, 1, rate, chosen);
+        FaultPace chosen =
+                FaultPace.of(Duration.ofSeconds(faultSeconds), Duration.ofSeconds(gapSeconds));
+        return new Setting(system, workload, faults, cluster, nodes, time, rate, chosen);
     }
 
     /// The same settings with another duration of the load.
     Setting lasting(Duration load) {
-        return new Setting(system, workload, faults, cluster, nodes, load, lasting, rate, pace);
+        return new Setting(system, workload, faults, cluster, nodes, load, rate, pace);
     }
 
-    /// The same settings in virtual time, with faults of usual length unless they have a pace.
+    /// The same settings in virtual time, with faults of usual length unless they have a `--pace`.
     ///
     /// @param virtual the kind of cluster: `virtual` or `one-jvm`
     Setting inVirtualTime(String virtual, String otherFaults, Duration load) {
-        return new Setting(system, workload, otherFaults, virtual, nodes, load, 1, rate, pace);
+        FaultPace unscaled = pace.chosen() == null ? FaultPace.USUAL : pace;
+        return new Setting(system, workload, otherFaults, virtual, nodes, load, rate, unscaled);
     }
 
     /// The specification of one run.
@@ -130,7 +132,7 @@ public record Setting(
 
     private Scenario scenario(RunSpec spec) {
         return Scenario.of(spec, Conditions.calm(SimulatedSystems.tuning(system)))
-                .with(RunPlan.of(spec, OperationMix.NONE, new FaultPace(lasting, 1, false, pace)))
+                .with(RunPlan.of(spec, OperationMix.NONE, pace))
                 .withDisk(DiskKind.drawn(spec.seed()));
     }
 
@@ -139,7 +141,7 @@ public record Setting(
     ///
     /// @param id the id of the bug
     String repeat(String id, long seed) {
-        return lasting == 1
+        return pace.lasting() == 1
                 ? command(seed)
                 : "./ordeal real-bugs --rows %s --seed %s".formatted(id, seed);
     }
@@ -149,6 +151,7 @@ public record Setting(
         String rest = system.substring(parts[0].length());
         int mode = rest.indexOf(Systems.MODE);
         String version = mode < 0 ? rest : rest.substring(0, mode);
+        FaultPace.Chosen chosen = pace.chosen();
         return "./ordeal run %s --system %s%s%s%s --cluster %s --nodes %s --time %ss%s --seed %s%s"
                 .formatted(
                         workload,
@@ -161,11 +164,11 @@ public record Setting(
                         time.toSeconds(),
                         rate == RunDefaults.RATE ? "" : " --rate " + Math.round(rate),
                         seed,
-                        pace == null
+                        chosen == null
                                 ? ""
                                 : " --pace %ss,%ss"
                                         .formatted(
-                                                pace.lasting().toSeconds(),
-                                                pace.gap().toSeconds()));
+                                                chosen.lasting().toSeconds(),
+                                                chosen.gap().toSeconds()));
     }
 }
