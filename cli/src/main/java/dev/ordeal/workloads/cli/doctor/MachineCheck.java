@@ -175,7 +175,7 @@ public final class MachineCheck {
         Optional<String> why = LinuxCluster.whyNot();
         String[] parts = why.orElse("programs run on simulated machines").split(": ", 2);
         String remedy = parts.length < 2 ? "use --cluster one-jvm for Java, or process" : parts[1];
-        check("virtual time", why.isEmpty(), parts[0], remedy, "--cluster virtual, ordeal explore");
+        check("simulation", why.isEmpty(), parts[0], remedy, "--cluster virtual, ordeal explore");
     }
 
     private void namespaces() {

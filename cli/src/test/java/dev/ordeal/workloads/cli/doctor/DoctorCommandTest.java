@@ -78,7 +78,7 @@ final class DoctorCommandTest {
                         "ports",
                         "Docker",
                         "namespaces",
-                        "virtual time",
+                        "simulation",
                         "clocks",
                         "system etcd",
                         "python3")) {
