@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,23 +51,44 @@ final class ReleasedPlansIT {
     }
 
     static void assertSameStrikesAndOperations(Path replayed, Path released) throws IOException {
-        assertThat(strikes(replayed)).isNotEmpty().isEqualTo(strikes(released));
-        assertThat(arrivals(replayed)).isNotEmpty().isEqualTo(arrivals(released));
+        Set<Integer> atAnyNode = new HashSet<>();
+        for (JsonNode strike : plan(released).path("strikes")) {
+            if (strike.hasNonNull("trigger") && !strike.path("trigger").hasNonNull("node")) {
+                atAnyNode.add(strike.path("id").asInt());
+            }
+        }
+        assertThat(strikes(replayed, atAnyNode))
+                .isNotEmpty()
+                .isEqualTo(strikes(released, atAnyNode));
+        assertThat(plan(replayed).path("arrivals"))
+                .isNotEmpty()
+                .isEqualTo(plan(released).path("arrivals"));
     }
 
     /// The strikes that took place, with the nodes and links that they hit.
-    private static List<String> strikes(Path run) throws IOException {
+    ///
+    /// @param atAnyNode the ids of strikes that wait for an event of any node. Their order and their nodes depend on the build of Python
+    ///     that runs the program, so only the number of nodes is listed
+    private static List<String> strikes(Path run, Set<Integer> atAnyNode) throws IOException {
         List<String> strikes = new ArrayList<>();
+        List<String> unordered = new ArrayList<>();
         for (String line : Files.readAllLines(run.resolve("history.jsonl"))) {
             JsonNode event = JSON.readTree(line).path("value");
-            if (event.path("phase").asText().equals("strike")) {
-                strikes.add(event.path("fault").asText() + event.path("nodes") + event.path("cut"));
+            if (!event.path("phase").asText().equals("strike")) {
+                continue;
+            }
+            String fault = event.path("fault").asText();
+            if (atAnyNode.contains(event.path("strike").asInt())) {
+                unordered.add(fault + " on " + event.path("nodes").size());
+            } else {
+                strikes.add(fault + event.path("nodes") + event.path("cut"));
             }
         }
+        strikes.addAll(unordered.stream().sorted().toList());
         return strikes;
     }
 
-    private static JsonNode arrivals(Path run) throws IOException {
-        return JSON.readTree(run.resolve("plan.json").toFile()).path("arrivals");
+    private static JsonNode plan(Path run) throws IOException {
+        return JSON.readTree(run.resolve("plan.json").toFile());
     }
 }
