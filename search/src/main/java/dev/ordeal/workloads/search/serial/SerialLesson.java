@@ -58,6 +58,8 @@ public record SerialLesson(
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> grownTables)
             implements Serializable {}
 
+    /// Reads the lesson of a finished try.
+    ///
     /// @throws java.util.NoSuchElementException unless the plan has serial episodes and a check that compares them
     public static SerialLesson of(Scenario plan, Outcome outcome) {
         return of(plan, outcome, EpisodeRecord.allIn(outcome.history()));
