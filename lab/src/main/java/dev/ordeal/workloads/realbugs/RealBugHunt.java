@@ -147,14 +147,13 @@ public record RealBugHunt(int hunts, Duration budget, Duration quiet, Path resul
         Session session =
                 Session.begin(scenario, results, scenario.spec().title())
                         .repeatedBy(setting.repeat(bug.id(), seed))
-                        .adapting((planned, cluster) ->
-                                LiveClusters.requireFaults(
-                                        setting.scenario(seed, cluster), cluster))
-                        .watchedBy((time, runner) -> {
-                            if (untilSeen) {
-                                runner.stopAtViolationOf(scenario.spec().checks());
-                            }
-                            return () -> {};
+                        .adapting((planned, cluster) -> {
+                            Scenario plan =
+                                    LiveClusters.requireFaults(
+                                            setting.scenario(seed, cluster), cluster);
+                            return untilSeen && !plan.spec().cluster().isVirtual()
+                                    ? plan.with(plan.spec().stoppingOnViolation(), plan.plan())
+                                    : plan;
                         });
         JudgedRun judged = Executor.of(scenario).record(session);
         List<Finding> violated = judged.judgement().violated();

@@ -72,7 +72,7 @@ final class OverlappingStrikesTest {
                 Scenario.of(SPEC, Conditions.calm(RaftTuning.defaults())).withStrikes(strikes);
         Set<Long> silent = new TreeSet<>();
         try (Cluster cluster = Simulation.cluster(scenario, folder, time)) {
-            Runner runner = new Runner(scenario.spec(), scenario.plan(), cluster, history, 0);
+            Runner runner = new Runner(scenario, cluster, history, 0);
             time.runUntil(runner.start());
             for (long at = 50; at < 4_000; at += 100) {
                 long asked = at - 50;

@@ -16,13 +16,7 @@ final class WrittenRun {
         VirtualTime time = new VirtualTime();
         try (Cluster cluster = Simulation.cluster(scenario, nodes, time);
                 HistoryWriter writer = new HistoryWriter(history)) {
-            Runner runner =
-                    new Runner(
-                            scenario.spec(),
-                            scenario.plan(),
-                            cluster,
-                            writer,
-                            SimulatedExecutor.ORIGIN_NANOS);
+            Runner runner = new Runner(scenario, cluster, writer, SimulatedExecutor.ORIGIN_NANOS);
             SimulatedExecutor.carryOut(scenario.spec(), runner, time, () -> {});
         }
     }

@@ -89,7 +89,7 @@ final class InsideRun {
                 TrialRun.runInside(scenario, nodes, loop);
                 return;
             }
-            Runner runner = Session.runner(scenario, nodes, history, 0);
+            Runner runner = new Runner(scenario, nodes, history, 0);
             NodeVisit.planIfAsked(nodes, loop);
             var unused = loop.after(0, () -> tellProgress(loop, runner, nodes));
             try {

@@ -4,7 +4,6 @@ import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.bounds.Bounds;
-import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.HistoryWriter;
 import dev.ordeal.checker.serial.VersionCheck;
 import dev.ordeal.nemesis.cluster.Cluster;
@@ -288,11 +287,15 @@ public final class Session {
     void drive(Cluster cluster, Drive time, long originNanos, Consumer<Runner> driver) {
         try (HistoryWriter history = new HistoryWriter(directory.history())) {
             adaptTo(cluster, originNanos);
-            Runner runner = runner(scenario, cluster, history, originNanos);
-            if (!Patience.of(scenario).ofPrograms().isZero()) {
-                runner.readForChecksOf(
-                        scenario, draft -> UserChecks.runPrograms(directory, draft::writeTo));
-            }
+            Runner runner =
+                    new Runner(
+                            scenario,
+                            cluster,
+                            history,
+                            originNanos,
+                            Patience.of(scenario).ofPrograms().isZero()
+                                    ? null
+                                    : draft -> UserChecks.runPrograms(directory, draft::writeTo));
             Runnable endOfWatching = watcher.watch(time, runner);
             try {
                 driver.accept(runner);
@@ -301,35 +304,6 @@ public final class Session {
                 runner.close();
             }
         }
-    }
-
-    static Runner runner(Scenario plan, Cluster cluster, HistoryLog history, long originNanos) {
-        Runner runner =
-                new Runner(
-                        plan.spec(),
-                        plan.plan(),
-                        cluster,
-                        history,
-                        originNanos,
-                        plan.rules().startTimeout());
-        runner.readForChecksOf(plan, null);
-        runner.compareVersionsOf(plan);
-        if (plan.spec().stopOnViolation()) {
-            runner.stopAtViolationOf(plan.checks());
-        }
-        if (plan.timing() != null && plan.timing().loadTimeoutNanos() > 0) {
-            runner.useLoadTimeout(Duration.ofNanos(plan.timing().loadTimeoutNanos()));
-        }
-        if (plan.timing() != null && plan.timing().backsOff()) {
-            runner.backOffTestCommands();
-        }
-        if (plan.rules().hasShortWaits()) {
-            runner.useShortWaits();
-        }
-        if (cluster.isExact()) {
-            runner.useLaterRounds(plan.laterRounds());
-        }
-        return runner;
     }
 
     /// Judges the record. After a cancellation it takes seconds, so that a large record may be undecided; `check` judges it again.

@@ -141,7 +141,7 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
 
     private static Runner carryOut(
             Scenario plan, SimulatedCluster cluster, VirtualTime time, HistoryLog history) {
-        Runner runner = Session.runner(plan, cluster, history, ORIGIN_NANOS);
+        Runner runner = new Runner(plan, cluster, history, ORIGIN_NANOS);
         carryOut(plan.spec(), runner, time, () -> {});
         return runner;
     }

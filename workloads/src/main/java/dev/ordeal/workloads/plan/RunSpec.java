@@ -512,6 +512,25 @@ public record RunSpec(
                 old);
     }
 
+    public RunSpec stoppingOnViolation() {
+        return new RunSpec(
+                workload,
+                system,
+                faults,
+                time,
+                seed,
+                nodes,
+                clients,
+                rate,
+                keys,
+                timeout,
+                cluster,
+                bug,
+                options,
+                true,
+                upgradeFrom);
+    }
+
     public RunSpec withSeed(long other) {
         return with(system, faults, time, other, nodes, clients, cluster, bug);
     }

@@ -9,6 +9,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
@@ -50,6 +51,7 @@ final class Recorder {
     private @Nullable List<Consumer<HistoryLog>> kept;
     private boolean recordsOperations = true;
     private boolean hasLegacyFlows;
+    private RunPhase phase = RunPhase.START;
     private long lastNanos = Long.MIN_VALUE;
 
     /// @param originNanos the scheduler's time at time 0 of the history
@@ -121,6 +123,15 @@ final class Recorder {
     /// @param event makes it from its time
     void add(LongFunction<NemesisEvent> event) {
         nemesis(event.apply(now()));
+    }
+
+    void enter(RunPhase next) {
+        phase = next;
+        add(now -> new NemesisEvent.PhaseEntered(now, next));
+    }
+
+    RunPhase phase() {
+        return phase;
     }
 
     /// The time of the next event. Each event gets a later time than the one before, so that the record shows their order.

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.run;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.Silences;
+import dev.ordeal.workloads.plan.Scenario;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
@@ -31,6 +32,14 @@ final class RecoveryWait {
     private RecoveryWait(LongSupplier answers, boolean awaitsOverdue) {
         this.answers = answers;
         this.awaitsOverdue = awaitsOverdue;
+    }
+
+    static RecoveryWait of(Scenario scenario, Clients clients) {
+        if (scenario.rules().hasShortWaits()) {
+            return brief(() -> clients.ok);
+        }
+        boolean isDescribed = scenario.spec().workload().own().isPresent();
+        return forFailover(() -> isDescribed ? clients.ok : clients.answeredChanges);
     }
 
     /// Gives up when the answer is overdue.

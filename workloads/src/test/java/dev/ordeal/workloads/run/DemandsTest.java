@@ -54,7 +54,7 @@ final class DemandsTest {
         VirtualTime time = new VirtualTime();
         HistoryInMemory history = new HistoryInMemory();
         try (Cluster cluster = Simulation.cluster(scenario, folder, time)) {
-            Runner runner = new Runner(scenario.spec(), scenario.plan(), cluster, history, 0);
+            Runner runner = new Runner(scenario, cluster, history, 0);
             time.runUntil(runner.start());
             time.runUntil(runner.run());
         }

@@ -49,7 +49,7 @@ final class InterruptTest {
     private long interrupt(boolean dead) {
         Scenario scenario = Scenario.of(SPEC, Simulation.calm(SPEC));
         try (Cluster cluster = Simulation.cluster(scenario, folder, time)) {
-            Runner runner = new Runner(SPEC, scenario.plan(), cluster, history, 0);
+            Runner runner = new Runner(scenario, cluster, history, 0);
             time.runUntil(runner.start());
             long at = time.nanos() + 10 * SECOND;
             var unused =
@@ -88,7 +88,7 @@ final class InterruptTest {
     void aStartIsCutAtOnce() {
         Scenario scenario = Scenario.of(SPEC, Simulation.calm(SPEC));
         try (Cluster cluster = Simulation.cluster(scenario, folder, time)) {
-            Runner runner = new Runner(SPEC, scenario.plan(), cluster, history, 0);
+            Runner runner = new Runner(scenario, cluster, history, 0);
             var unused = time.after(0, runner::interrupt);
             time.runUntil(runner.start());
             time.runUntil(runner.run());

@@ -74,7 +74,7 @@ final class LateFaultsTest {
         try (Cluster cluster = Simulation.cluster(scenario, folder, time)) {
             RunPlan plan = scenario.withStrikes(strikes).plan();
             RunSpec spec = kind == ClusterKind.SIM ? SPEC : onRealNodes(kind);
-            Runner runner = new Runner(spec, plan, cluster, history, 0);
+            Runner runner = new Runner(scenario.with(spec, plan), cluster, history, 0);
             time.runUntil(runner.start());
             time.runUntil(runner.run());
             made = runner.strikes().size();

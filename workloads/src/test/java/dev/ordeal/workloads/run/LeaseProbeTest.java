@@ -100,7 +100,11 @@ final class LeaseProbeTest {
         HistoryInMemory history = new HistoryInMemory();
         try (Cluster cluster = Simulation.cluster(scenario, folder, time)) {
             Runner runner =
-                    new Runner(spec(NeverStarted.NAME, kind), scenario.plan(), cluster, history, 0);
+                    new Runner(
+                            scenario.with(spec(NeverStarted.NAME, kind), scenario.plan()),
+                            cluster,
+                            history,
+                            0);
             time.runUntil(runner.start());
             time.runUntil(runner.run());
         }

@@ -1,0 +1,260 @@
+package dev.ordeal.workloads.run;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.cluster.Breach;
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.system.NodeStatus;
+import dev.ordeal.workloads.plan.Patience;
+import dev.ordeal.workloads.plan.RunRules;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.workload.DescribedWorkload;
+import dev.ordeal.workloads.workload.Workload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The part of a run after its faults: waits until the cluster answers again, makes the final reads, and waits until
+/// the nodes agree. Each step has a time limit, after which the run goes on and the record shows what is missing.
+final class Healing {
+    private static final long SECOND = 1_000_000_000L;
+
+    /// The number of final reads of each key, if not every node must be read.
+    private static final int FINAL_READS = 3;
+
+    private final Scenario scenario;
+    private final RunSpec spec;
+    private final Workload workload;
+    private final Cluster cluster;
+    private final Scheduler scheduler;
+    private final Polling polling;
+    private final Clients clients;
+    private final Recorder recorder;
+    private final Readiness readiness;
+    private final long healingNanos;
+
+    /// The pause before the final reads.
+    private final Duration settle;
+
+    /// Null unless the run has the check of compatible versions.
+    private final @Nullable VersionProbes versions;
+
+    /// Null: no check of the user reads or waits within the run.
+    private final @Nullable FinalRounds finalRounds;
+
+    /// Null until the faults are healed, and for workloads without the check `progress of operations`.
+    private @Nullable ProgressProbes probes;
+
+    /// Final reads of the keys that only episodes or extensions of the load use.
+    private final Set<Operation> moreReads = new LinkedHashSet<>();
+
+    Healing(
+            Scenario scenario,
+            Cluster cluster,
+            Clients clients,
+            Recorder recorder,
+            Readiness readiness,
+            @Nullable VersionProbes versions,
+            @Nullable Function<DraftHistory, List<Finding>> checkPrograms) {
+        this.scenario = scenario;
+        this.spec = scenario.spec();
+        this.workload = spec.workload();
+        this.cluster = cluster;
+        this.scheduler = cluster.scheduler();
+        this.polling = new Polling(scheduler);
+        this.clients = clients;
+        this.recorder = recorder;
+        this.readiness = readiness;
+        this.versions = versions;
+        this.healingNanos = readiness.healingNanos();
+        this.settle = Patience.settle(spec, scenario.rules());
+        boolean checksRead = checkPrograms != null || !spec.finalChecks().declared().isEmpty();
+        this.finalRounds =
+                checksRead && !scenario.endsWithLoad()
+                        ? new FinalRounds(
+                                scenario,
+                                cluster,
+                                recorder,
+                                () -> new CheckReads(clients, scheduler, healingNanos),
+                                checkPrograms)
+                        : null;
+    }
+
+    /// Adds a key that the plan's final reads may not cover.
+    void alsoRead(String key) {
+        moreReads.addAll(workload.finalReads(key));
+    }
+
+    /// Call it when all faults are lifted and all nodes have been restarted.
+    CompletableFuture<Void> run() {
+        CompletableFuture<Void> reads =
+                scenario.endsWithLoad()
+                        ? skipReads()
+                        : compareVersions()
+                                .thenCompose(compared -> awaitProgress())
+                                .thenCompose(healed -> readBack());
+        return reads.thenCompose(
+                        read -> probes == null ? completedFuture(null) : probes.probeKeys())
+                .thenCompose(read -> agree(scheduler.nanos() + healingNanos));
+    }
+
+    void close() {
+        if (finalRounds != null) {
+            finalRounds.close();
+        }
+    }
+
+    /// It comes before the requests that test the progress, since their rows would be counted too.
+    private CompletableFuture<Void> compareVersions() {
+        return versions == null
+                ? completedFuture(null)
+                : versions.onNewVersion().thenAccept(moreReads::addAll);
+    }
+
+    private CompletableFuture<Void> awaitProgress() {
+        if (scenario.checks().contains(DescribedWorkload.PROGRESS_CHECK)
+                && workload instanceof DescribedWorkload described) {
+            probes =
+                    new ProgressProbes(
+                            described,
+                            cluster,
+                            clients,
+                            recorder,
+                            Patience.of(scenario).ofProgress(),
+                            healingNanos);
+        }
+        return readiness
+                .awaitAnswers(polling.patience(healingNanos))
+                .thenCompose(answered ->
+                        answered || probes == null ? completedFuture(null) : probes.awaitKinds());
+    }
+
+    private CompletableFuture<Void> skipReads() {
+        recorder.enter(RunPhase.FINAL);
+        return completedFuture(null);
+    }
+
+    private CompletableFuture<Void> readBack() {
+        return polling.until(
+                        polling.patience(spec.operationTimeout().toNanos() + SECOND), clients::idle)
+                .thenCompose(idle -> settle())
+                .thenRun(clients::giveUp)
+                .thenCompose(settled ->
+                        finalRounds == null
+                                ? finalPhase()
+                                : finalRounds.run(settle, this::finalPhase));
+    }
+
+    private CompletableFuture<Void> finalPhase() {
+        recorder.enter(RunPhase.FINAL);
+        long began = scheduler.nanos();
+        TemplateLoad templates = readiness.templates();
+        BooleanSupplier reads = templates == null ? finalReads()::advance : templates::advanceLast;
+        long attemptNanos = spec.operationTimeout().toNanos() + SECOND;
+        return polling.until(polling.patience(healingNanos), reads)
+                .thenCompose(answered ->
+                        answered || probes == null
+                                ? completedFuture(null)
+                                : probes.awaitFinalReads(
+                                        began,
+                                        () -> polling.until(polling.patience(attemptNanos), reads)))
+                .thenRun(clients::giveUp);
+    }
+
+    /// Gives an application time for its queued work.
+    private CompletableFuture<?> settle() {
+        // Polling is part of the schedule that stored plans repeat.
+        return !cluster.sleepsWhenIdle() && settle.equals(Patience.settle(spec, RunRules.DEFAULT))
+                ? polling.until(polling.patience(settle.toNanos()), () -> false)
+                : FinalRounds.sleep(cluster, settle);
+    }
+
+    /// Every key is read several times, each time through another client, or through every node that has a client.
+    private UntilAnswered finalReads() {
+        Set<Operation> reads = new LinkedHashSet<>(scenario.plan().finalReads());
+        reads.addAll(moreReads);
+        List<NodeId> nodes =
+                new ArrayList<>(workload.readsEveryNode() ? cluster.nodes() : List.of());
+        nodes.removeIf(it -> cluster.lost().contains(it) || !clients.hasClientOf(it));
+        UntilAnswered all = new UntilAnswered(workload, clients);
+        int rounds =
+                workload.own().isPresent() ? 1 : FINAL_READS; // The user's may change something.
+        for (int round = 0; nodes.isEmpty() && round < rounds; round++) {
+            int client = round;
+            for (Operation read : reads) {
+                all.add(read, client++);
+            }
+        }
+        reads.forEach(read ->
+                nodes.stream()
+                        .filter(node -> cluster.serves(node, read.f()))
+                        .forEach(node -> all.add(read, node)));
+        return all;
+    }
+
+    /// Waits until all nodes that are not lost have applied the same entries, up to the same commit index, and are members again
+    /// if a fault changed the members, or until the time limit.
+    private CompletableFuture<Void> agree(long untilNanos) {
+        if (!cluster.tellsLeaders()) {
+            return completedFuture(null); // These nodes do not report what they have applied.
+        }
+        return cluster.status()
+                .thenCompose(nodes -> {
+                    boolean all = nodes.size() == cluster.nodes().size() - cluster.lost().size();
+                    long states = nodes.values().stream().map(Healing::applied).distinct().count();
+                    boolean done = all && states == 1;
+                    Set<NodeId> outside = done ? outside(nodes.values()) : Set.of();
+                    if (done && outside.isEmpty()) {
+                        return completedFuture(null);
+                    }
+                    if (scheduler.nanos() < untilNanos) {
+                        return polling.pause().thenCompose(later -> agree(untilNanos));
+                    }
+                    recordOutside(outside);
+                    return completedFuture(null);
+                });
+    }
+
+    private static List<Object> applied(NodeStatus node) {
+        return List.of(node.appliedIndex(), node.commitIndex(), node.digest());
+    }
+
+    private void recordOutside(Set<NodeId> outside) {
+        if (!outside.isEmpty()) {
+            String names = outside.stream().map(NodeId::name).collect(Collectors.joining(", "));
+            String sentence =
+                    "without a vote %s s after healing, though added again: %s"
+                            .formatted(healingNanos / SECOND, names);
+            recorder.broken(new Breach("removed servers return", sentence, List.copyOf(outside)));
+        }
+    }
+
+    /// The nodes that some node does not count as voters, after simulated faults that changed the members. Nobody guarantees how
+    /// long real nodes need to catch up.
+    private Set<NodeId> outside(Collection<NodeStatus> nodes) {
+        if (spec.cluster() != RunSpec.ClusterKind.SIM
+                || !scenario.plan().needs(Control.MEMBERSHIP)) {
+            return Set.of();
+        }
+        Set<NodeId> outside = new TreeSet<>(cluster.nodes());
+        outside.removeAll(cluster.lost());
+        outside.removeIf(it -> nodes.stream().allMatch(node -> node.voters().contains(it)));
+        return outside;
+    }
+}

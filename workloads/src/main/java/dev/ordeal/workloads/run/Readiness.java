@@ -1,0 +1,211 @@
+package dev.ordeal.workloads.run;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.cluster.StartPatience;
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.workloads.plan.RunPlan;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.workload.Workload;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/// Waits until the cluster serves clients: at the start, between two rounds of faults, and after the load.
+final class Readiness {
+    private final RunSpec spec;
+    private final Workload workload;
+    private final RunPlan plan;
+    private final Duration startTimeout;
+    private final Cluster cluster;
+    private final Scheduler scheduler;
+    private final Polling polling;
+    private final Clients clients;
+    private final Recorder recorder;
+    private final Demands demands;
+    private @Nullable TemplateLoad templates;
+
+    /// The first node that ended while the cluster began to answer; null: none.
+    private NemesisEvent.@Nullable NodeFailed endedAtStart;
+
+    Readiness(Scenario scenario, Cluster cluster, Clients clients, Recorder recorder) {
+        this.spec = scenario.spec();
+        this.workload = spec.workload();
+        this.plan = scenario.plan();
+        this.startTimeout = scenario.rules().startTimeout();
+        this.cluster = cluster;
+        this.scheduler = cluster.scheduler();
+        this.polling = new Polling(scheduler);
+        this.clients = clients;
+        this.recorder = recorder;
+        this.demands =
+                new Demands(
+                        workload,
+                        clients,
+                        plan.demands(),
+                        spec.cluster() != RunSpec.ClusterKind.SIM);
+    }
+
+    /// Null unless the load is that of test templates, and the cluster has started.
+    @Nullable TemplateLoad templates() {
+        return templates;
+    }
+
+    void noteFailureAtStart(NemesisEvent.NodeFailed failure) {
+        if (failure.hasEnded() && !failure.isRoutine() && endedAtStart == null) {
+            endedAtStart = failure.at(scheduler.nanos());
+        }
+    }
+
+    /// Carries out the opening operation of each key, if the workload has one.
+    CompletableFuture<Void> open() {
+        if (workload.own().filter(OwnLoad::usesTemplates).isPresent()) {
+            templates =
+                    new TemplateLoad(
+                            spec, cluster.testTemplates().orElseThrow(), clients, recorder);
+            return polling.until(startPatience(), templates::advanceFirst)
+                    .thenAccept(opened -> requireAnswer(opened, "the first command"));
+        }
+        if (plan.episodes().isEmpty()) {
+            return openKeys(1, spec.keys());
+        }
+        // Episodes need a healthy beginning, and concurrent log-ins are a race of their own.
+        CompletableFuture<Void> earlier = completedFuture(null);
+        for (int number = 1; number <= spec.keys(); number++) {
+            int key = number;
+            earlier = earlier.thenCompose(opened -> openKeys(key, key));
+        }
+        return earlier;
+    }
+
+    private CompletableFuture<Void> openKeys(int first, int last) {
+        UntilAnswered openings = new UntilAnswered(workload, clients);
+        for (int key = first; key <= last; key++) {
+            int client = key - 1;
+            workload.openings(workload.key(key)).forEach(it -> openings.add(it, client));
+        }
+        return polling.until(startPatience(), openings::advance)
+                .thenAccept(opened -> requireAnswer(opened, "the opening operations"));
+    }
+
+    private void requireAnswer(boolean answered, String what) {
+        if (answered) {
+            return;
+        }
+        String problem = "the cluster started but did not answer " + what;
+        if (endedAtStart != null) {
+            throw new RunException(
+                    "%s: %s; %s"
+                            .formatted(
+                                    problem,
+                                    endedAtStart.sentence(),
+                                    clients.failures() + cluster.explainStart()));
+        }
+        throw new RunException.Unanswered(
+                "%s within %s s (--start-timeout): %s"
+                        .formatted(problem, startTimeout.toSeconds(), clients.failures()));
+    }
+
+    /// Waits for a leader and for the first answers. Fails with a [RunException] if they do not come.
+    CompletableFuture<Void> awaitFirstAnswers(LeaderWatch leaders) {
+        return polling.until(
+                        startPatience(),
+                        () -> !cluster.tellsLeaders() || leaders.last().isPresent())
+                .thenCompose(led ->
+                        templates == null
+                                ? demand(startPatience(), 0, /* afterFaults= */ false)
+                                : completedFuture(true))
+                // A server that sends only GraphQL errors has started, and gets a verdict.
+                .thenApply(answered -> answered || clients.answers.hasGraphQlError())
+                .thenAccept(answered ->
+                        requireAnswer(
+                                answered || cluster.breach().isDone(),
+                                workload.own().isPresent()
+                                        ? "any of its " + workload.name()
+                                        : "a change and a read"));
+    }
+
+    /// The time limit of a step of the start. Real nodes get more time while they make progress.
+    private LongPredicate startPatience() {
+        if (spec.cluster() == RunSpec.ClusterKind.SIM) {
+            return polling.patience(startTimeout.toNanos());
+        }
+        List<Path> folders = cluster.nodes().stream().map(cluster::nodeDirectory).toList();
+        StartPatience patience =
+                new StartPatience(
+                        startTimeout.plusNanos(commandNanos()), folders, scheduler.nanos());
+        return now -> {
+            NemesisEvent.NodeFailed ended = endedAtStart;
+            return (ended != null && now - ended.timeNanos() > LiveCluster.WITHOUT_A_NODE.toNanos())
+                    || patience.isOver(now);
+        };
+    }
+
+    /// Completes with whether all nodes became ready for the next round of faults, and the cluster answered in time.
+    CompletableFuture<Boolean> awaitRecovery(BooleanSupplier isLoadOver) {
+        cluster.calm();
+        LongPredicate isOver =
+                polling.patience(healingNanos())
+                        .or(now -> isLoadOver.getAsBoolean() || !demands.canSpareSome());
+        return cluster.restart()
+                .thenCompose(restarted -> allReportStatus(isOver))
+                .thenCompose(reported -> reported ? awaitAnswers(isOver) : completedFuture(false));
+    }
+
+    private CompletableFuture<Boolean> allReportStatus(LongPredicate isOver) {
+        return cluster.status()
+                .thenCompose(nodes -> {
+                    boolean done =
+                            !cluster.tellsLeaders()
+                                    || nodes.size()
+                                            == cluster.nodes().size() - cluster.lost().size();
+                    return done || isOver.test(scheduler.nanos())
+                            ? completedFuture(done)
+                            : polling.pause().thenCompose(later -> allReportStatus(isOver));
+                });
+    }
+
+    /// Completes with whether the healed cluster answered a read and a change within the time limit.
+    CompletableFuture<Boolean> awaitAnswers(LongPredicate isOver) {
+        return templates == null
+                ? demand(isOver, healingNanos() / 2, /* afterFaults= */ true)
+                : polling.until(isOver, templates::advanceDrivers);
+    }
+
+    /// @param readsFirstNanos for how long a key is changed only after it was read
+    private CompletableFuture<Boolean> demand(
+            LongPredicate isOver, long readsFirstNanos, boolean afterFaults) {
+        long began = scheduler.nanos();
+        LongPredicate round =
+                workload.own().isPresent()
+                        ? demands.ofKinds(began, afterFaults)::advance
+                        : demands.round(began, began + readsFirstNanos)::advance;
+        return polling.until(isOver, () -> round.test(scheduler.nanos()));
+    }
+
+    /// The time limit for each step after the load: for the first answers, for the final reads, and for the nodes to agree.
+    long healingNanos() {
+        return spec.cluster().healing().toNanos() + commandNanos();
+    }
+
+    /// What test commands may take beyond the usual limits, if each runs once.
+    private long commandNanos() {
+        return workload.own()
+                        .filter(own -> own.pace() != null)
+                        .map(own ->
+                                Math.max(
+                                        own.load().size(),
+                                        Math.max(own.first().size(), own.last().size())))
+                        .orElse(0)
+                * spec.operationTimeout().toNanos();
+    }
+}
