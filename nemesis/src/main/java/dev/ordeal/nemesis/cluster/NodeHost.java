@@ -223,6 +223,12 @@ public interface NodeHost extends Shells, AutoCloseable {
         return Optional.empty();
     }
 
+    /// For each link, a counter that changes whenever a node sends something of its own over it, or tries to while it
+    /// is cut. Probes are not counted. Empty if the host cannot see traffic; it may also leave out single links.
+    default Optional<Map<Link, Long>> traffic() {
+        return Optional.empty();
+    }
+
     /// Stops the nodes, with SIGTERM where possible, and removes everything that was made. Nothing can be started afterwards.
     @Override
     void close();
