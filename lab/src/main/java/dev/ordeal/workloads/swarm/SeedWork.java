@@ -39,7 +39,11 @@ public record SeedWork(int plan, Map<String, Long> events) {
         Scenario plan = draw.scenario();
         Map<String, Long> events = Try.of(plan, Executor.of(plan)).outcome().coverage().counts();
         events.put(MEMORY, (THREADS.getCurrentThreadAllocatedBytes() - before) >> 10);
-        return new SeedWork(PlanJson.write(plan.planting(null)).hashCode(), events);
+        // Builds since 0.4.0 stay comparable when only the version of the format has changed.
+        String text =
+                PlanJson.write(plan.planting(null))
+                        .replaceFirst("\"version\": \\d+", "\"version\": 8");
+        return new SeedWork(text.hashCode(), events);
     }
 
     /// What differs beyond chance, one sentence for each event; empty for the same builds. A change that only gives the runs other random

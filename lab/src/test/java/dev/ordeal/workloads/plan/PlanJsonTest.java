@@ -164,7 +164,7 @@ final class PlanJsonTest {
     void writesReadableText() {
         assertThat(PlanJson.write(small()).lines())
                 .hasSizeLessThan(56)
-                .contains("{", "  \"version\": 8,", "    \"workload\": \"register\",")
+                .contains("{", "  \"version\": 9,", "    \"workload\": \"register\",")
                 .anyMatch(line ->
                         line.startsWith("    {\"id\": 1, \"atNanos\": ")
                                 && line.contains("\"fault\": \"kill ")
@@ -176,11 +176,12 @@ final class PlanJsonTest {
     void aPlanKeepsItsKindOfDiskAndOneOfVersionFourIsLenient() {
         Scenario strict = small().on(RunSpec.ClusterKind.VIRTUAL).withDisk(DiskKind.STRICT);
         String text = PlanJson.write(strict);
-        String older = text.replace("8,\n  \"disk\": \"strict\"", "4");
+        String older = text.replace("9,\n  \"disk\": \"strict\"", "4");
 
         assertThat(PlanJson.read(text).withSeed(7).withClients(3).disk())
                 .isEqualTo(DiskKind.STRICT);
-        assertThat(PlanJson.read(older)).isEqualTo(strict.withDisk(DiskKind.LENIENT));
+        assertThat(PlanJson.read(older).withRules(RunRules.DEFAULT))
+                .isEqualTo(strict.withDisk(DiskKind.LENIENT));
         assertThat(strict.on(RunSpec.ClusterKind.JVM).disk()).isEqualTo(DiskKind.LENIENT);
     }
 
@@ -206,7 +207,7 @@ final class PlanJsonTest {
 
         Scenario rewritten = PlanJson.read(PlanJson.write(PlanJson.read(dated).withSeed(7)));
         assertThat(rewritten.rules().date()).isEqualTo("2031-05-06");
-        assertThat(PlanJson.read(text.replace("\"version\": 8", "\"version\": 6")).rules().date())
+        assertThat(PlanJson.read(text.replace("\"version\": 9", "\"version\": 6")).rules().date())
                 .isEqualTo("2027-01-15");
     }
 
@@ -214,10 +215,19 @@ final class PlanJsonTest {
     void aPlanOfVersionSevenKeepsItsShortWaitsOnRealNodes() {
         String text =
                 PlanJson.write(small()).replace("\"cluster\": \"sim\"", "\"cluster\": \"process\"");
-        Scenario older = PlanJson.read(text.replace("\"version\": 8", "\"version\": 7"));
+        Scenario older = PlanJson.read(text.replace("\"version\": 9", "\"version\": 7"));
 
         assertThat(PlanJson.read(text).rules().hasShortWaits()).isFalse();
         assertThat(PlanJson.read(PlanJson.write(older)).rules().hasShortWaits()).isTrue();
+    }
+
+    @Test
+    void aPlanRemembersItsVersionWhenItIsStoredAgain() {
+        String text = PlanJson.write(small());
+        Scenario older = PlanJson.read(text.replace("\"version\": 9", "\"version\": 8"));
+
+        assertThat(PlanJson.read(text).rules().predates(9)).isFalse();
+        assertThat(PlanJson.read(PlanJson.write(older)).rules().predates(9)).isTrue();
     }
 
     @Test
@@ -235,9 +245,9 @@ final class PlanJsonTest {
 
     static Stream<Arguments> bad() {
         return Stream.of(
-                arguments("\"version\": 8", "\"version\": 9", "version 9"),
-                arguments("\"version\": 8", "\"version\": 1", "version 1"),
-                arguments("\"version\": 8,", "", "does not begin with its version"),
+                arguments("\"version\": 9", "\"version\": 10", "version 10"),
+                arguments("\"version\": 9", "\"version\": 1", "version 1"),
+                arguments("\"version\": 9,", "", "does not begin with its version"),
                 arguments("\"register\"", "\"registre\"", "spec.workload: there is no workload"),
                 arguments("\"register\"", "null", "spec.workload: "),
                 arguments("\"nodes\": 3", "\"nodes\": 12", "spec: --nodes must be 1 to 9, not 12"),
@@ -320,7 +330,7 @@ final class PlanJsonTest {
                         new Arrival(5, 4, Operation.declare("round 1", List.of("a", "b"))));
         String old =
                 PlanJson.write(scenario.withArrivals(arrivals))
-                        .replace("\"version\": 8", "\"version\": 2")
+                        .replace("\"version\": 9", "\"version\": 2")
                         .replace("    \"stragglers\": 0.0,\n", "")
                         .replace(", \"moment\": null", "")
                         .replace("    \"system\": \"ordeal-raft\",\n", "")
@@ -332,7 +342,8 @@ final class PlanJsonTest {
         assertThat(old)
                 .contains("{\"f\": \"cas\", \"key\": \"k1\", \"value\": \"2\"}", "names", "element")
                 .doesNotContain("system");
-        assertThat(PlanJson.read(old)).isEqualTo(scenario.withArrivals(arrivals));
+        assertThat(PlanJson.read(old).withRules(RunRules.DEFAULT))
+                .isEqualTo(scenario.withArrivals(arrivals));
     }
 
     /// A file with random changes must be read or rejected. A scenario that was read can be written again.

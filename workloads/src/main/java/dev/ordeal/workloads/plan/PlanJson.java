@@ -70,12 +70,13 @@ import org.jspecify.annotations.Nullable;
 /// The names of record components are the names of the fields, so a new component or kind of fault needs no change here. Increase
 /// [#VERSION] if an older Ordeal would misread the new form.
 public final class PlanJson {
-    static final int VERSION = 8;
+    static final int VERSION = 9;
 
     /// The oldest version that this class reads. It has no field for the system, and other names for the arguments of operations.
     /// Version 3 has no retries, no limits of sessions and files, no stragglers, and no strikes that wait for a moment. Version 4 has no
     /// kind of disk, no timing and no triggers. Version 5 has no rules, and lists all demands. Version 6 has no date and no episodes, and
     /// its checks [read in another way][RunRules#hasLegacyReads]. Version 7 [has short waits][RunRules#hasShortWaits], and no upgrades.
+    /// For later differences, the code asks [RunRules#predates].
     private static final int MIN_VERSION = 2;
 
     /// The rules that a plan has only if they differ from the default.
@@ -86,7 +87,8 @@ public final class PlanJson {
                     "date",
                     "hasLegacyReads",
                     "hasShortWaits",
-                    "keptLogLines");
+                    "keptLogLines",
+                    "plannedInVersion");
 
     /// The settings of nodes that came with version 4.
     private static final List<String> ADDED = List.of("maxSessions", "segmentBytes");
@@ -458,7 +460,8 @@ public final class PlanJson {
         }
         plan.putIfAbsent("demands", JSON.createArrayNode());
         plan.putIfAbsent("generatedDemands", NullNode.instance);
-        plan.putIfAbsent("rules", JSON.valueToTree(RunRules.DEFAULT));
+        plan.putIfAbsent(
+                "rules", JSON.<ObjectNode>valueToTree(RunRules.DEFAULT).remove(OPTIONAL_RULES));
         if (plan.path("rules") instanceof ObjectNode rules) {
             ObjectNode defaults = JSON.valueToTree(RunRules.DEFAULT);
             String workload = plan.at("/spec/workload").asText();
@@ -472,6 +475,7 @@ public final class PlanJson {
                             .isPresent()) {
                 rules.put("hasShortWaits", true);
             }
+            rules.putIfAbsent("plannedInVersion", plan.path("version"));
             OPTIONAL_RULES.forEach(rule -> rules.putIfAbsent(rule, defaults.path(rule)));
         }
         if (plan.path("spec") instanceof ObjectNode spec) {

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 /// @param hasShortWaits whether a fault in real time waits only briefly for the cluster to answer, as in plans before version 8
 /// @param keptLogLines patterns of [LogRules] for lines that are failures although they only have the level FATAL, because a kept finding
 /// expects them
+/// @param plannedInVersion the version of `plan.json` in which the plan was first stored. It stays when the plan is
+/// replayed, shrunk or stored again
 public record RunRules(
         List<String> ignoredChecks,
         List<String> allowedFailures,
@@ -32,7 +34,8 @@ public record RunRules(
         LocalDate date,
         boolean hasLegacyReads,
         boolean hasShortWaits,
-        List<String> keptLogLines) {
+        List<String> keptLogLines,
+        int plannedInVersion) {
     public static final RunRules DEFAULT =
             new RunRules(List.of(), List.of(), ClusterSpec.START_TIMEOUT);
 
@@ -54,7 +57,13 @@ public record RunRules(
                 World.DEFAULT_DATE,
                 false,
                 false,
-                List.of());
+                List.of(),
+                PlanJson.VERSION);
+    }
+
+    /// Whether the plan is older than this version of `plan.json`, and so must run without what that version added.
+    public boolean predates(int version) {
+        return plannedInVersion < version;
     }
 
     /// Adds checks to the ignored ones.
@@ -68,7 +77,8 @@ public record RunRules(
                 date,
                 hasLegacyReads,
                 hasShortWaits,
-                keptLogLines);
+                keptLogLines,
+                plannedInVersion);
     }
 
     /// Adds failures to the allowed ones.
@@ -82,7 +92,8 @@ public record RunRules(
                 date,
                 hasLegacyReads,
                 hasShortWaits,
-                keptLogLines);
+                keptLogLines,
+                plannedInVersion);
     }
 
     public RunRules keepingLogLine(String pattern) {
@@ -95,7 +106,8 @@ public record RunRules(
                 date,
                 hasLegacyReads,
                 hasShortWaits,
-                union(keptLogLines, List.of(pattern)));
+                union(keptLogLines, List.of(pattern)),
+                plannedInVersion);
     }
 
     public RunRules withStartTimeout(Duration timeout) {
@@ -108,7 +120,8 @@ public record RunRules(
                 date,
                 hasLegacyReads,
                 hasShortWaits,
-                keptLogLines);
+                keptLogLines,
+                plannedInVersion);
     }
 
     public RunRules withSettle(Duration pause) {
@@ -121,7 +134,8 @@ public record RunRules(
                 date,
                 hasLegacyReads,
                 hasShortWaits,
-                keptLogLines);
+                keptLogLines,
+                plannedInVersion);
     }
 
     /// The same rules with the date that the description of the system has today.
@@ -141,7 +155,8 @@ public record RunRules(
                 described,
                 hasLegacyReads,
                 hasShortWaits,
-                keptLogLines);
+                keptLogLines,
+                plannedInVersion);
     }
 
     RunRules withImpatience(boolean impatient) {
@@ -154,7 +169,8 @@ public record RunRules(
                 date,
                 hasLegacyReads,
                 hasShortWaits,
-                keptLogLines);
+                keptLogLines,
+                plannedInVersion);
     }
 
     private static List<String> union(List<String> first, List<String> second) {

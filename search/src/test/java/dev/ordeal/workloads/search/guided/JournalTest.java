@@ -85,7 +85,7 @@ final class JournalTest {
     @Test
     void aNewerVersionIsRefused() throws IOException {
         begin().close();
-        Files.writeString(directory.resolve("search/search.json"), "{\"formatVersion\": 5}");
+        Files.writeString(directory.resolve("search/search.json"), "{\"formatVersion\": 6}");
 
         assertThatThrownBy(this::resume).hasMessageContaining("a newer Ordeal");
     }
