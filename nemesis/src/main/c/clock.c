@@ -1,5 +1,4 @@
 // Gives all processes of a node the same shift of the wall clock, also those that start while it lasts.
-#include <linux/ptrace.h>
 #include <linux/resource.h>
 
 #include "helper.h"
@@ -96,8 +95,6 @@ void set_clock(const char *arguments) {
 
 static long process_count, worst_ahead;
 
-static long distance(long one, long other) { return one > other ? one - other : other - one; }
-
 static void read_process(long pid, long wanted_ahead) {
   long ahead;
   if (!belongs_to_node(pid)) return;
@@ -129,29 +126,4 @@ void restore_clock(void) {
   release_threads();
   sleep_nanos(10 * MILLI);
   serve_threads();
-}
-
-// Finds out whether this machine allows all of this. A child shifts the clock of its parent, since some kernels let a process trace
-// only its descendants, which the nodes are not.
-int try_clock(void) {
-  long parent = sys(getpid, 0), hour = 3600 * SECOND;
-  struct rlimit64 limit;
-  sys(prlimit64, 0, RLIMIT_LOCKS, 0, &limit);
-  limit.rlim_cur = (1UL << 60) + (unsigned long)nanos(CLOCK_MONOTONIC);
-  if (prepare_stub() && checked("setting RLIMIT_LOCKS", sys(prlimit64, 0, RLIMIT_LOCKS, &limit)) == 0) {
-    if (checked("fork", fork_process()) == 0) {
-      struct ptrace_syscall_info call;
-      write_shift(parent, &(struct shift){.ahead = -hour}, PATCH_CODE);
-      sys(wait4, parent, 0, __WALL | (failure[0] ? WNOHANG : 0));
-      if (!failure[0] && sys(ptrace, PTRACE_GET_SYSCALL_INFO, parent, sizeof call, &call) < 0) fail("the kernel is older than Linux 5.3");
-      print(1, failure);
-      return failure[0] != 0;
-    }
-    int status = 0;
-    sys(wait4, -1, &status, 0);
-    if (status) return 1;
-    if (distance(nanos(CLOCK_REALTIME) - hour, own_wall_nanos()) > 60 * SECOND) fail("a patch of the vDSO has no effect");
-  }
-  print(1, failure[0] ? failure : "ok");
-  return failure[0] != 0;
 }

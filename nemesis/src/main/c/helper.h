@@ -16,6 +16,8 @@
 #define COUNT(array) ((long)(sizeof(array) / sizeof *(array)))
 #define INLINE static inline __attribute__((always_inline))
 
+INLINE long distance(long one, long other) { return one > other ? one - other : other - one; }
+
 // --- linux.c: what a C library would provide ---
 
 INLINE long call6(long nr, long a, long b, long c, long d, long e, long f) {
@@ -81,6 +83,9 @@ long own_wall_nanos(void);
 
 // --- threads.c: the threads of processes whose clock is shifted ---
 
+#define MAX_CALLS_WITHOUT_DEADLINE 500
+
+void become_tracer(long tid);
 int stop_threads(long pid, long vdso);
 void trace_threads(long pid);
 void forget_unseen_threads(void);
@@ -96,6 +101,9 @@ const char *read_clock(void);
 long serve_clock(void);
 void restore_clock(void);
 void note_exec(long pid);
+
+// --- trial.c: whether this machine lets the helper shift clocks ---
+
 int try_clock(void);
 
 // --- links.c: the packets that a node sends to other nodes ---

@@ -1,6 +1,7 @@
-// Traces the threads of processes whose clock is shifted; see ptrace(2). That has three purposes:
+// Traces the threads of processes whose clock is shifted; see ptrace(2). That has four purposes:
 //
 // - No thread may run while the code of the vDSO changes.
+// - Some kernels let only the tracer of a process write to its code.
 // - An exec replaces the vDSO, so the new program is patched before its first instruction.
 // - The kernel compares absolute deadlines, such as that of pthread_cond_timedwait, with the real time. So we end a wait when the
 //   node's clock reaches its deadline, and repeat a call that the kernel has ended too early.
@@ -14,7 +15,7 @@
 
 #include "helper.h"
 
-#define MAX_CALLS_WITHOUT_DEADLINE 500
+#define OPTIONS (PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACEEXEC | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK)
 #define DEADLINE_INTERVAL (4 * MILLI)
 #define MAX_STOP_NANOS SECOND
 
@@ -63,8 +64,7 @@ static void interrupt(struct thread *thread) {
 }
 
 static long seize(struct thread *thread) {
-  long options = PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACEEXEC | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK;
-  long result = sys(ptrace, PTRACE_SEIZE, thread->tid, 0, options);
+  long result = sys(ptrace, PTRACE_SEIZE, thread->tid, 0, OPTIONS);
   // A new thread or process is traced already if its parent is.
   if (result == -EPERM && sys(ptrace, PTRACE_INTERRUPT, thread->tid) == 0) result = 0;
   if (result == 0) {
@@ -72,6 +72,16 @@ static long seize(struct thread *thread) {
     interrupt(thread);
   }
   return result;
+}
+
+// Makes the helper the tracer of a thread. One that was released keeps running at full speed, and leaves again at its next stop.
+void become_tracer(long tid) {
+  struct thread *thread = find_thread(tid);
+  if (!thread) {
+    if ((thread = add_thread(tid))) seize(thread);
+  } else if (sys(ptrace, PTRACE_SEIZE, tid, 0, OPTIONS) == 0) {
+    *thread = (struct thread){.tid = tid, .nr = -1, .is_traced = 1, .is_leaving = 1, .is_seen = 1};
+  }
 }
 
 // --- Stopping ---
@@ -198,7 +208,9 @@ static void hide_interruption(struct thread *thread) {
 
 static void at_system_call(struct thread *thread) {
   struct ptrace_syscall_info call;
-  if (sys(ptrace, PTRACE_GET_SYSCALL_INFO, thread->tid, sizeof call, &call) <= 0) return;
+  long size = sys(ptrace, PTRACE_GET_SYSCALL_INFO, thread->tid, sizeof call, &call);
+  if (size == -EIO) fail("the kernel is older than Linux 5.3");
+  if (size <= 0) return;
   if (call.op == PTRACE_SYSCALL_INFO_ENTRY) {
     thread->deadline = deadline_of(thread->tid, (long)call.entry.nr, (const long *)call.entry.args);
     thread->nr = thread->deadline && call.entry.nr == __NR_restart_syscall ? __NR_futex : (long)call.entry.nr;
@@ -272,7 +284,7 @@ static void trace_thread(long tid, long unused) {
   (void)unused;
   struct thread *thread = find_thread(tid);
   if (thread) thread->is_seen = 1;
-  if (thread && (thread->is_traced || !waits_for_deadline(tid))) return;
+  if (thread && ((thread->is_traced && !thread->is_leaving) || !waits_for_deadline(tid))) return;
   if (state_of(tid) != 'T' && (thread = add_thread(tid))) seize(thread);
 }
 

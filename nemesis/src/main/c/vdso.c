@@ -145,12 +145,13 @@ int is_in_patched_code(long offset) {
 }
 
 struct process {
-  long memory, vdso;
+  long pid, memory, vdso;
   int is_patched;
 };
 
 // False without a failure if the process has ended.
 static int open_process(long pid, struct process *process) {
+  process->pid = pid;
   // The descriptor belongs to the program that runs now: after an exec, it reads and writes nothing.
   process->memory = sys(openat, AT_FDCWD, format("/proc/%d/mem", pid), O_RDWR);
   if (process->memory < 0) {
@@ -178,7 +179,23 @@ static int open_process(long pid, struct process *process) {
 }
 
 static int poke(struct process *process, long offset, const void *bytes, long size) {
-  return checked("writing to /proc/PID/mem", sys(pwrite64, process->memory, bytes, size, process->vdso + offset)) == size;
+  long result = sys(pwrite64, process->memory, bytes, size, process->vdso + offset);
+  if (result == -EIO) {
+    // With proc_mem.force_override=ptrace, only the tracer of the main thread may write to read-only memory.
+    become_tracer(process->pid);
+    result = sys(pwrite64, process->memory, bytes, size, process->vdso + offset);
+  }
+  return checked("writing to /proc/PID/mem", result) == size;
+}
+
+// A write may have to trace the process, so there is none while it has this shift with a fresh lease.
+static int write_slot(struct process *process, const struct shift *shift) {
+  struct stub_data data;
+  if (sys(pread64, process->memory, &data, sizeof data, process->vdso + data_offset) != sizeof data) return 0;
+  struct slot *current = &data.slots[data.generation & 1], next = {*shift, nanos(CLOCK_REALTIME) + LEASE};
+  if (!memcmp(&current->shift, shift, sizeof *shift) && next.until - current->until < LEASE / 10) return 1;
+  return poke(process, data_offset + (++data.generation & 1) * (long)sizeof next, &next, sizeof next) &&
+         poke(process, data_offset + (long)offsetof(struct stub_data, generation), &data.generation, 1);
 }
 
 static void write_jumps(struct process *process, int restores) {
@@ -198,12 +215,7 @@ int write_shift(long pid, const struct shift *shift, enum patching patching) {
       poke(&process, stub_offset, __start_stub, __stop_stub - __start_stub)) {
     write_jumps(&process, 0);
   }
-  unsigned char generation;
-  long generation_offset = data_offset + (long)offsetof(struct stub_data, generation);
-  struct slot slot = {*shift, nanos(CLOCK_REALTIME) + LEASE};
-  int is_written = process.is_patched && sys(pread64, process.memory, &generation, 1, process.vdso + generation_offset) == 1 &&
-                   poke(&process, data_offset + (++generation & 1) * (long)sizeof slot, &slot, sizeof slot) &&
-                   poke(&process, generation_offset, &generation, 1);
+  int is_written = process.is_patched && write_slot(&process, shift);
   if (patching == RESTORE_CODE && process.is_patched && stop_threads(pid, process.vdso)) write_jumps(&process, 1);
   sys(close, process.memory);
   return is_written;

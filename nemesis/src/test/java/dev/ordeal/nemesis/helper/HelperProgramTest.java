@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ final class HelperProgramTest {
     @Test
     void theProgramsInTheJarAreMadeOfTheirSources() throws Exception {
         assertThat(new String(HelperProgram.resource("sources.sha256"), UTF_8).lines())
-                .hasSize(8)
+                .hasSameSizeAs(new File("src/main/c").list((parent, name) -> name.contains(".")))
                 .allSatisfy(line -> {
                     String[] parts = line.split("\\s+", 2);
                     byte[] source = Files.readAllBytes(Path.of("src/main/c", parts[1]));
