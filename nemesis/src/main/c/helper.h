@@ -106,14 +106,18 @@ void note_exec(long pid);
 
 int try_clock(void);
 
-// --- links.c: the packets that a node sends to other nodes ---
+// --- links.c, routes.c, probes.c and traffic.c: the packets that a node sends to other nodes ---
 
-extern long tun, probe_socket;
+extern long tun, probe_socket, traffic_socket;
+const char *own_addresses(void);
 void set_links(const char *arguments);
 long probe_port(void);
 void send_probes(const char *arguments);
 void send_ping(long request, const char *arguments);
 long count_probes(long sender);
+void read_probes(void);
+const char *watch_traffic(const char *arguments);
+void read_traffic(void);
 long serve_links(void);
 
 // --- init.c: running programs in an image that has no shell ---

@@ -10,13 +10,16 @@
 // A server reads lines `ID VERB NUMBERS…`, and responds with `ID + RESULT` or `ID - REASON`. After the line `quit`, or when its input
 // ends because Ordeal was killed, it undoes its changes and exits.
 //
-//   clock AHEAD DRIFT MARK…           sets the wall clock; see struct shift
-//   ahead                             the number of processes, and how far ahead their clocks are
-//   links (ADDRESS DELAY LOST)…       impairs exactly these links
-//   port                              the UDP port for the probes of other helpers
-//   send ADDRESS PORT SENDER COUNT    sends probes
-//   count SENDER                      how many probes have arrived from a sender
-//   ping ADDRESS PORT                 responds only when the other helper has
+//   clock AHEAD DRIFT MARK…                 sets the wall clock; see struct shift
+//   ahead                                   the number of processes, and how far ahead their clocks are
+//   time                                    the real time of the helper's machine
+//   addresses                               ADDRESS@DEVICE for each address of the node
+//   links (ADDRESS SCOPE DELAY LOST)…       impairs exactly these links; see struct link
+//   traffic ADDRESS…                        watches these, and returns those of the last such request that the node has sent to
+//   port                                    the UDP port for the probes of other helpers
+//   send ADDRESS SCOPE PORT SENDER COUNT    sends probes
+//   count SENDER                            how many probes have arrived from a sender
+//   ping ADDRESS SCOPE PORT                 responds only when the other helper has
 #include <linux/poll.h>
 #include <linux/signalfd.h>
 
@@ -32,8 +35,14 @@ static void handle(char *line) {
     set_clock(arguments);
   } else if (equals(verb, "ahead")) {
     result = read_clock();
+  } else if (equals(verb, "time")) {
+    result = format("%d", nanos(CLOCK_REALTIME));
   } else if (!owns_all_processes) {
     fail("only the links of a container can be changed");
+  } else if (equals(verb, "addresses")) {
+    result = own_addresses();
+  } else if (equals(verb, "traffic")) {
+    result = watch_traffic(arguments);
   } else if (equals(verb, "links")) {
     set_links(arguments);
   } else if (equals(verb, "port")) {
@@ -80,10 +89,13 @@ static int serve(void) {
     long for_clock = serve_clock(), for_links = serve_links(), next = for_clock < for_links ? for_clock : for_links;
     long left = next - nanos(CLOCK_MONOTONIC);
     struct __kernel_timespec timeout = {left < 0 ? 0 : left / SECOND, left < 0 ? 0 : left % SECOND};
-    struct pollfd inputs[] = {{0, POLLIN, 0}, {(int)stops, POLLIN, 0}, {(int)tun, POLLIN, 0}, {(int)probe_socket, POLLIN, 0}};
+    struct pollfd inputs[] = {{0, POLLIN, 0}, {(int)traffic_socket, POLLIN, 0}, {(int)stops, POLLIN, 0},
+                              {(int)tun, POLLIN, 0}, {(int)probe_socket, POLLIN, 0}};
     sys(ppoll, inputs, COUNT(inputs), next == NEVER ? 0 : &timeout);
+    if (inputs[1].revents) read_traffic();
     if (inputs[0].revents && !read_requests()) break;
   }
+  set_links("");
   restore_clock();
   return 0;
 }

@@ -304,6 +304,11 @@ final class AttachedHost extends PublishedHost<String> {
     }
 
     @Override
+    public Optional<Map<Link, Long>> traffic() {
+        return Optional.ofNullable(network).map(ContainerFaults::traffic);
+    }
+
+    @Override
     public void setClock(NodeId node, long aheadNanos, double rate) {
         Objects.requireNonNull(containers).clocks().set(node, aheadNanos, rate);
     }

@@ -10,7 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -52,14 +52,20 @@ final class CommandEngine implements ContainerEngine {
     public Inspection inspect(String container) throws IOException {
         String format =
                 "{{.HostConfig.PidMode}}|{{.HostConfig.NetworkMode}}"
-                        + "{{range $name, $network := .NetworkSettings.Networks}}|{{$name}}|{{$network.IPAddress}}{{end}}";
-        String[] fields = result("inspect", "--format", format, container).split("\\|", -1);
-        SortedMap<String, String> addresses = new TreeMap<>();
-        for (int i = 2; i + 1 < fields.length; i += 2) {
-            addresses.put(fields[i], fields[i + 1]);
+                        + "{{range $name, $network := .NetworkSettings.Networks}}|{{$name}}"
+                        + "|{{$network.IPAddress}}|{{$network.GlobalIPv6Address}}{{end}}";
+        // Docker 29 has words for a missing address.
+        String[] fields =
+                result("inspect", "--format", format, container)
+                        .replace("invalid IP", "")
+                        .split("\\|", -1);
+        Map<String, String> ipv4 = new TreeMap<>();
+        Map<String, String> ipv6 = new TreeMap<>();
+        for (int i = 2; i + 2 < fields.length; i += 3) {
+            ipv4.put(fields[i], fields[i + 1]);
+            ipv6.put(fields[i], fields[i + 2]);
         }
-        addresses.values().removeIf(String::isEmpty);
-        return new Inspection(fields[0], fields[1], addresses);
+        return Inspection.of(fields[0], fields[1], ipv4, ipv6);
     }
 
     @Override
@@ -70,6 +76,7 @@ final class CommandEngine implements ContainerEngine {
         command.add("--network=" + container.networkMode());
         container.capabilities().forEach(capability -> command.add("--cap-add=" + capability));
         container.devices().forEach(device -> command.add("--device=" + device));
+        container.sysctls().forEach((key, value) -> command.add("--sysctl=" + key + "=" + value));
         container.labels().forEach((key, value) -> command.add("--label=" + key + "=" + value));
         command.addAll(List.of(container.image(), HelperProgram.IN_CONTAINER, container.mode()));
         return HelperProcess.start(command);

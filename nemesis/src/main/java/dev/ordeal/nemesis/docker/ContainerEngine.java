@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// What [ContainerFaults] and [ContainerFiles] need from a Docker engine. It is reached in the same way as the nodes' containers are.
 public interface ContainerEngine {
@@ -23,8 +24,29 @@ public interface ContainerEngine {
     /// A running container.
     ///
     /// @param pidMode empty if it has a PID namespace of its own
-    /// @param addresses its IPv4 address on each network
-    record Inspection(String pidMode, String networkMode, SortedMap<String, String> addresses) {}
+    /// @param addresses its address on each network; one of IPv6 only where it has no other
+    record Inspection(
+            String pidMode,
+            String networkMode,
+            SortedMap<String, String> addresses,
+            boolean hasIpv6) {
+        /// Takes the addresses by network, which are empty where the container has none.
+        static Inspection of(
+                String pidMode,
+                String networkMode,
+                Map<String, String> ipv4,
+                Map<String, String> ipv6) {
+            SortedMap<String, String> addresses = new TreeMap<>(ipv4);
+            addresses.replaceAll((network, address) ->
+                    address.isEmpty() ? ipv6.getOrDefault(network, "") : address);
+            addresses.values().removeIf(String::isEmpty);
+            return new Inspection(
+                    pidMode,
+                    networkMode,
+                    addresses,
+                    !ipv6.values().stream().allMatch(String::isEmpty));
+        }
+    }
 
     /// A container with only the helper. The engine removes it when the helper ends.
     ///
@@ -38,6 +60,7 @@ public interface ContainerEngine {
             String networkMode,
             List<String> capabilities,
             List<String> devices,
+            Map<String, String> sysctls,
             Map<String, String> labels) {}
 
     /// The engine's processor: `amd64`.

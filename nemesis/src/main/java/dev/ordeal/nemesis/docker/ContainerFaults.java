@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
+import dev.ordeal.nemesis.docker.ContainerAddresses.Destination;
 import dev.ordeal.nemesis.docker.ContainerEngine.HelperContainer;
 import dev.ordeal.nemesis.docker.ContainerEngine.Inspection;
 import dev.ordeal.nemesis.fault.Control;
@@ -11,8 +12,6 @@ import dev.ordeal.nemesis.helper.HelperProcess;
 import dev.ordeal.nemesis.helper.HelperProgram;
 import dev.ordeal.nemesis.helper.ShiftedClocks;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -37,6 +36,10 @@ public final class ContainerFaults implements AutoCloseable {
     public static final Set<Control> IMPAIRMENTS = Set.of(Control.DELAY, Control.LOSE);
 
     private static final int ALL_LOST = 1_000_000;
+
+    /// Docker enables IPv6 only on the devices that it makes, and the helper cannot change that for its TUN device.
+    private static final Map<String, String> IPV6_ON_NEW_DEVICES =
+            Map.of("net.ipv6.conf.default.disable_ipv6", "0");
 
     /// The time for packets to arrive after their delay.
     private static final long MARGIN_NANOS = 20_000_000;
@@ -65,8 +68,10 @@ public final class ContainerFaults implements AutoCloseable {
         /// Held while its helper is started, changed or closed.
         final ReentrantLock lock = new ReentrantLock();
 
-        /// By network. They are kept while it is down, so that its links are cut when it comes back.
-        volatile SortedMap<String, String> addresses = new TreeMap<>();
+        /// They are kept while it is down, so that its links are cut when it comes back.
+        volatile ContainerAddresses addresses = ContainerAddresses.NONE;
+
+        final SentTraffic traffic = new SentTraffic();
 
         volatile @Nullable HelperProcess helper;
         volatile int probePort;
@@ -112,7 +117,14 @@ public final class ContainerFaults implements AutoCloseable {
         try (HelperProcess trial =
                 engine.run(
                         new HelperContainer(
-                                image(), "trial", "", "none", capabilities, List.of(), labels))) {
+                                image(),
+                                "trial",
+                                "",
+                                "none",
+                                capabilities,
+                                List.of(),
+                                Map.of(),
+                                labels))) {
             trial.requireSuccessfulTrial();
             shiftsClocks = true;
             return Optional.empty();
@@ -148,8 +160,9 @@ public final class ContainerFaults implements AutoCloseable {
                 Inspection found = engine.inspect(container);
                 SortedMap<String, String> addresses = new TreeMap<>(found.addresses());
                 addresses.values().removeIf(isPeerAddress.negate());
-                takeOver(node, addresses);
+                takeOver(node, ContainerAddresses.assigned(addresses));
                 startHelper(id, node, container, found);
+                updateAddresses(node);
             }
         } catch (IOException e) {
             node.failure = String.valueOf(e.getMessage());
@@ -161,11 +174,24 @@ public final class ContainerFaults implements AutoCloseable {
     }
 
     /// The engine may have given it the address of a node that is down.
-    private synchronized void takeOver(Node node, SortedMap<String, String> addresses) {
+    private synchronized void takeOver(Node node, ContainerAddresses addresses) {
         for (Node other : nodes.values()) {
-            SortedMap<String, String> kept = new TreeMap<>(other.addresses);
-            kept.entrySet().removeAll(addresses.entrySet());
-            other.addresses = other == node ? addresses : kept;
+            other.addresses = other == node ? addresses : other.addresses.without(addresses);
+        }
+    }
+
+    /// A node may get further addresses at any time.
+    private void updateAddresses(Node node) {
+        node.lock.lock();
+        try {
+            HelperProcess helper = node.helper;
+            if (helper != null) {
+                takeOver(node, node.addresses.updated(helper.ask("addresses")));
+            }
+        } catch (IOException e) {
+            // It is down, and keeps the addresses that it had.
+        } finally {
+            node.lock.unlock();
         }
     }
 
@@ -186,6 +212,7 @@ public final class ContainerFaults implements AutoCloseable {
                                         ? List.of("NET_ADMIN", "NET_RAW", "SYS_PTRACE")
                                         : List.of("NET_ADMIN", "NET_RAW"),
                                 List.of("/dev/net/tun"),
+                                ownsNetwork && found.hasIpv6() ? IPV6_ON_NEW_DEVICES : Map.of(),
                                 labels));
         node.helper = helper;
         node.probePort = Integer.parseInt(helper.ask("port"));
@@ -201,23 +228,58 @@ public final class ContainerFaults implements AutoCloseable {
         HelperProcess helper = node.helper;
         node.helper = null;
         node.links = "";
+        node.traffic.helperHasEnded();
         if (helper != null) {
             helper.close();
         }
     }
 
     public void cut(Set<Link> links) {
+        if (!cut.containsAll(links)) {
+            nodes.values().forEach(this::updateAddresses);
+        }
         cut = Set.copyOf(links);
         reachLinks();
     }
 
     public void impair(LinkTrouble now) {
+        if (!now.equals(trouble)) {
+            nodes.values().forEach(this::updateAddresses);
+        }
         trouble = now;
         reachLinks();
     }
 
     private void reachLinks() {
         nodes.forEach(this::reachLinks);
+    }
+
+    /// See [dev.ordeal.nemesis.cluster.NodeHost#traffic].
+    public Map<Link, Long> traffic() {
+        Map<Link, Long> counts = new TreeMap<>();
+        nodes.forEach((from, node) -> {
+            node.lock.lock();
+            try {
+                node.traffic
+                        .counts(node.helper)
+                        .forEach((to, count) -> counts.put(new Link(from, to), count));
+            } finally {
+                node.lock.unlock();
+            }
+        });
+        return counts;
+    }
+
+    private Map<String, NodeId> peersByAddress(Node sender) {
+        Map<String, NodeId> peers = new HashMap<>();
+        nodes.forEach((id, node) -> {
+            if (node != sender) {
+                node.addresses
+                        .seenFrom(sender.addresses)
+                        .forEach(to -> peers.put(to.address(), id));
+            }
+        });
+        return peers;
     }
 
     /// A node whose helper is starting gets its links afterwards.
@@ -229,6 +291,9 @@ public final class ContainerFaults implements AutoCloseable {
             }
             String wanted = wantedLinks(id, node);
             HelperProcess helper = node.helper;
+            if (helper != null) {
+                node.traffic.watch(helper, peersByAddress(node));
+            }
             if (helper == null || wanted.equals(node.links)) {
                 return;
             }
@@ -251,13 +316,13 @@ public final class ContainerFaults implements AutoCloseable {
         }
     }
 
-    private String wantedLinks(NodeId id, Node from) throws IOException {
+    private String wantedLinks(NodeId id, Node from) {
         StringBuilder links = new StringBuilder();
         for (Map.Entry<NodeId, Node> to : nodes.entrySet()) {
             String impairment = impairment(id, to.getKey());
             if (!impairment.isEmpty()) {
-                for (String address : addresses(from, to.getValue())) {
-                    links.append(" " + address + " " + impairment);
+                for (Destination address : to.getValue().addresses.seenFrom(from.addresses)) {
+                    links.append(" " + address.asArguments() + " " + impairment);
                 }
             }
         }
@@ -278,22 +343,14 @@ public final class ContainerFaults implements AutoCloseable {
         return late == 0 && lost == 0 ? "" : late + " " + lost;
     }
 
-    /// The addresses of a node on the networks that it shares with the sender, as numbers.
-    private static List<String> addresses(Node from, Node to) throws IOException {
-        SortedMap<String, String> shared = new TreeMap<>(to.addresses);
-        shared.keySet().retainAll(from.addresses.keySet());
-        for (Map.Entry<String, String> address : shared.entrySet()) {
-            byte[] bytes = InetAddress.getByName(address.getValue()).getAddress();
-            address.setValue(Integer.toUnsignedString(ByteBuffer.wrap(bytes).getInt()));
-        }
-        return List.copyOf(shared.values());
-    }
-
     /// The two ends of a link that can be probed.
     ///
-    /// @param destination the address and port of the receiver
+    /// @param destinations each address of the receiver, with its port
     private record Ends(
-            HelperProcess sender, int senderNumber, HelperProcess receiver, String destination) {
+            HelperProcess sender,
+            int senderNumber,
+            HelperProcess receiver,
+            List<String> destinations) {
         int arrived() throws IOException {
             return Integer.parseInt(receiver.ask("count " + senderNumber));
         }
@@ -304,11 +361,14 @@ public final class ContainerFaults implements AutoCloseable {
         HelperProcess receiver = helper(link.to());
         Node from = Objects.requireNonNull(nodes.get(link.from()));
         Node to = Objects.requireNonNull(nodes.get(link.to()));
-        List<String> addresses = addresses(from, to);
-        if (addresses.isEmpty()) {
+        List<String> destinations =
+                to.addresses.seenFrom(from.addresses).stream()
+                        .map(address -> address.asArguments() + " " + to.probePort)
+                        .toList();
+        if (destinations.isEmpty()) {
             throw new IOException("they share no network");
         }
-        return new Ends(sender, from.number, receiver, addresses.getFirst() + " " + to.probePort);
+        return new Ends(sender, from.number, receiver, destinations);
     }
 
     private HelperProcess helper(NodeId id) throws IOException {
@@ -326,7 +386,7 @@ public final class ContainerFaults implements AutoCloseable {
     /// Whether a packet over the link is answered in time.
     public boolean reaches(Link link, Duration timeout) throws IOException {
         Ends ends = ends(link);
-        return ends.sender.ask("ping " + ends.destination, timeout).isPresent();
+        return ends.sender.ask("ping " + ends.destinations.getFirst(), timeout).isPresent();
     }
 
     /// Sends packets over those of the links that can be probed, and returns how many arrived.
@@ -339,9 +399,13 @@ public final class ContainerFaults implements AutoCloseable {
                 try {
                     Ends ends = ends(link);
                     before.put(link, ends.arrived());
-                    ends.sender.ask(
-                            "send %s %s %s"
-                                    .formatted(ends.destination, ends.senderNumber, packets));
+                    // A cut must hold at every address.
+                    for (String to :
+                            cut.contains(link)
+                                    ? ends.destinations
+                                    : ends.destinations.subList(0, 1)) {
+                        ends.sender.ask("send %s %s %s".formatted(to, ends.senderNumber, packets));
+                    }
                     probed.put(link, ends);
                 } catch (IOException e) {
                     // One of its nodes is down.

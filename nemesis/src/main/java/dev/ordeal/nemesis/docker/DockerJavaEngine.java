@@ -23,9 +23,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -92,17 +92,20 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
     @Override
     public Inspection inspect(String container) throws IOException {
         InspectContainerResponse found = call(docker.inspectContainerCmd(container)::exec);
-        SortedMap<String, String> addresses = new TreeMap<>();
+        Map<String, String> ipv4 = new TreeMap<>();
+        Map<String, String> ipv6 = new TreeMap<>();
         found.getNetworkSettings()
                 .getNetworks()
-                .forEach((name, network) ->
-                        addresses.put(name, Objects.toString(network.getIpAddress(), "")));
-        addresses.values().removeIf(String::isEmpty);
+                .forEach((name, network) -> {
+                    ipv4.put(name, Objects.toString(network.getIpAddress(), ""));
+                    ipv6.put(name, Objects.toString(network.getGlobalIPv6Address(), ""));
+                });
         HostConfig host = found.getHostConfig();
-        return new Inspection(
+        return Inspection.of(
                 Objects.toString(host.getPidMode(), ""),
                 Objects.toString(host.getNetworkMode(), ""),
-                addresses);
+                ipv4,
+                ipv6);
     }
 
     @Override
@@ -164,6 +167,7 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
                         .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE))
                         .withPidMode(container.pidMode())
                         .withNetworkMode(container.networkMode())
+                        .withSysctls(container.sysctls())
                         .withCapAdd(
                                 container.capabilities().stream()
                                         .map(Capability::valueOf)

@@ -36,6 +36,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs nodes as processes in a [PrivateNetwork], each with its own address and the usual ports. The packet filter of the receiving node
@@ -53,6 +54,10 @@ final class NetnsHost extends LocalHost {
 
     private final Map<NodeId, String> ips = new ConcurrentHashMap<>();
     private final Map<NodeId, Doors> doors = new ConcurrentHashMap<>();
+
+    /// The nodes whose namespaces exist.
+    private final Set<NodeId> machines = ConcurrentHashMap.newKeySet();
+
     private volatile @Nullable PrivateNetwork network;
 
     /// Held while packets are sent and counted.
@@ -87,6 +92,7 @@ final class NetnsHost extends LocalHost {
         }
         makeDirectory(node);
         network().add(node.name(), ip(node), services.alias(node).orElse(""));
+        machines.add(node);
         reachLinks();
     }
 
@@ -307,12 +313,7 @@ final class NetnsHost extends LocalHost {
     /// Sends packets that no program receives. The receiver's packet filter counts them after the rules of its links.
     @Override
     public Optional<Map<Link, Integer>> arrivals(Set<Link> links, int packets) {
-        String count =
-                links.stream()
-                        .map(Link::to)
-                        .distinct()
-                        .map(node -> "echo " + node + "\n" + on(node, "iptables-save -c -t filter"))
-                        .collect(joining());
+        String count = printCounters(links.stream().map(Link::to).distinct());
         String each =
                 "for ((i = 0; i < "
                         + packets
@@ -341,21 +342,43 @@ final class NetnsHost extends LocalHost {
         for (Link link : links) {
             arrived.put(
                     link,
-                    counted(said.substring(middle), link)
-                            - counted(said.substring(0, middle), link));
+                    (int)
+                            (counted(said.substring(middle), "COUNTED", link).orElseThrow()
+                                    - counted(said.substring(0, middle), "COUNTED", link)
+                                            .orElseThrow()));
         }
         return Optional.of(arrived);
     }
 
+    @Override
+    public Optional<Map<Link, Long>> traffic() {
+        List<NodeId> nodes = List.copyOf(machines);
+        String counters = network().script(printCounters(nodes.stream()));
+        Map<Link, Long> packets = new TreeMap<>();
+        for (NodeId from : nodes) {
+            nodes.stream()
+                    .filter(to -> !to.equals(from))
+                    .map(to -> new Link(from, to))
+                    .forEach(link ->
+                            counted(counters, "USED", link)
+                                    .ifPresent(count -> packets.put(link, count)));
+        }
+        return Optional.of(packets);
+    }
+
+    private static String printCounters(Stream<NodeId> nodes) {
+        return nodes.map(node -> "echo " + node + "\n" + on(node, "iptables-save -c -t filter"))
+                .collect(joining());
+    }
+
     /// Reads the output of `iptables-save`, after the name of each machine: `[60:1740] -A COUNTED -s 10.0.0.1/32 …`.
-    private int counted(String said, Link link) {
+    private Optional<Long> counted(String said, String chain, Link link) {
         return ("\n" + said)
                 .split("\n" + link.to() + "\n", 2)[1]
                 .lines()
-                .filter(line -> line.contains("-A COUNTED -s " + ip(link.from()) + "/32 "))
+                .filter(line -> line.contains("-A " + chain + " -s " + ip(link.from()) + "/32 "))
                 .findFirst()
-                .map(line -> Integer.parseInt(line.substring(1, line.indexOf(':'))))
-                .orElseThrow();
+                .map(line -> Long.parseLong(line.substring(1, line.indexOf(':'))));
     }
 
     @Override

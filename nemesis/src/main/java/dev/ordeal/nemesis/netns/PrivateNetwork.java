@@ -46,6 +46,8 @@ final class PrivateNetwork implements AutoCloseable {
                     """;
 
     /// Takes a name, an address, its subnet, the counted port, and another name. Both names resolve to the address.
+    /// The machine gets no link-local address of IPv6, which would be a way around its rules. The chain `USED` counts
+    /// the packets from each node that our probes have not caused.
     private static final String MACHINE =
             """
             if [ -e "$0.net" ]; then exit; fi
@@ -54,6 +56,7 @@ final class PrivateNetwork implements AutoCloseable {
             nsenter --net="$0.net" ip link add eth0 type veth peer name "node${1##*.}" netns 1
             ip link set "node${1##*.}" master nodes up
             nsenter --net="$0.net" ip link set lo up
+            if [ -e /proc/net/if_inet6 ]; then nsenter --net="$0.net" ip link set eth0 addrgenmode none; fi
             nsenter --net="$0.net" ip addr add "$1"/24 dev eth0
             nsenter --net="$0.net" ip link set eth0 up
             echo "$1 $0 $4" >> /etc/hosts
@@ -61,10 +64,14 @@ final class PrivateNetwork implements AutoCloseable {
               echo "*filter"
               echo ":ORDEAL - [0:0]"
               echo ":COUNTED - [0:0]"
+              echo ":USED - [0:0]"
+              echo "-A INPUT ! -p icmp -j USED"
+              for probe in "udp --dport" "tcp --dport" "tcp --sport"; do echo "-A USED -p $probe $3 -j RETURN"; done
               echo "-A INPUT -j ORDEAL"
               echo "-A INPUT -p udp --dport $3 -j COUNTED"
               for i in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
                 echo "-A COUNTED -s $2$i -j DROP"
+                echo "-A USED -s $2$i -j RETURN"
               done
               echo COMMIT
             } | nsenter --net="$0.net" iptables-restore -w

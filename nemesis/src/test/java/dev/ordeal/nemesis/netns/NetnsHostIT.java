@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.Shell.Job;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,6 +110,33 @@ final class NetnsHostIT {
         host.cut(Set.of());
         assertThat(arrivals()).isEqualTo(Map.of(LINK, PACKETS, LINK.reverse(), PACKETS));
         assertThat(host.reaches(LINK, Duration.ofSeconds(1))).isTrue();
+    }
+
+    private String execute(NodeId node, String script) throws IOException {
+        var job = new Job(List.of("bash", "-c", script), Map.of(), folder);
+        return host.shell(node).run(job, Duration.ofSeconds(30)).output();
+    }
+
+    @Test
+    void aMachineHasNoAddressThatACutWouldMiss() throws IOException {
+        assertThat(execute(N1, "ip -o address show eth0").lines())
+                .singleElement()
+                .asString()
+                .contains("10.0.0.1");
+    }
+
+    @Test
+    void theNodesTrafficIsCountedOnACutLinkAndProbesAreNot() throws IOException {
+        Map<Link, Long> expected = new HashMap<>(host.traffic().orElseThrow());
+        assertThat(arrivals()).containsEntry(LINK, PACKETS);
+        assertThat(host.reaches(LINK, Duration.ofSeconds(20))).isTrue();
+        assertThat(host.traffic()).contains(expected);
+
+        host.cut(Set.of(LINK));
+        assertThat(execute(N1, "echo > /dev/udp/10.0.0.2/4711")).isEmpty();
+        host.cut(Set.of());
+        expected.merge(LINK, 1L, Long::sum);
+        assertThat(host.traffic()).contains(expected);
     }
 
     private void impair(Map<Link, Long> late, Map<Link, Double> lost, Map<Link, Long> most) {
