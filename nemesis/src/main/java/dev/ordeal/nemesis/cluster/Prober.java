@@ -18,8 +18,6 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -316,18 +314,11 @@ record Prober(TestedSystem system, NodeHost host, DesiredState desired) {
 
     /// A lower bound, because the response took a while.
     private long aheadNanos(NodeId node, Duration wait) throws IOException {
-        long before = wallNanos();
         WallClocks clocks =
                 host.wallClocks(system)
                         .orElseThrow(() ->
                                 new IOException(system.name() + " does not tell what time it is"));
-        long shown = clocks.clock(host.outside(node), wait).wallNanos();
-        long after = wallNanos();
-        return shown > after ? shown - after : Math.min(0, shown - before);
-    }
-
-    private static long wallNanos() {
-        return ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
+        return clocks.aheadNanos(host.outside(node), wait);
     }
 
     private static String described(long aheadNanos, boolean wrong) {

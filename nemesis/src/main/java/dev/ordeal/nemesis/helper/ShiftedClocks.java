@@ -5,11 +5,11 @@ import static java.util.stream.Collectors.joining;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ProcessMark;
 import dev.ordeal.nemesis.system.ClockReading;
+import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.WallClocks;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,23 +108,42 @@ public final class ShiftedClocks {
     }
 
     /// Asks the node itself if its system can tell the time. Otherwise the helper reads the clock in the memory of each of its processes.
+    /// The right time is the helper's, since an engine in a virtual machine has a clock of its own.
     public WallClocks reader(TestedSystem system) {
-        return (node, timeout) -> {
-            Clock clock = of(node.id());
-            HelperProcess helper = clock.helper;
-            Optional<String> failure = clock.failure;
-            if (helper == null || failure.isPresent()) {
-                throw new IOException("its clock cannot be set: " + failure.orElse(""));
+        return new WallClocks() {
+            @Override
+            public ClockReading clock(Placement node, Duration timeout) throws IOException {
+                long ahead = aheadNanos(node, timeout);
+                return new ClockReading(rightNanos(helperOf(node.id())) + ahead, System.nanoTime());
             }
-            if (system instanceof WallClocks own) {
-                return own.clock(node, timeout);
+
+            @Override
+            public long aheadNanos(Placement node, Duration timeout) throws IOException {
+                HelperProcess helper = helperOf(node.id());
+                if (system instanceof WallClocks own) {
+                    long before = rightNanos(helper);
+                    return own.clock(node, timeout).aheadNanos(before, rightNanos(helper));
+                }
+                String[] processesAndAhead = helper.ask("ahead").split(" ", 2);
+                if (processesAndAhead[0].equals("0")) {
+                    throw new IOException("it has no process");
+                }
+                return Long.parseLong(processesAndAhead[1]);
             }
-            String[] processesAndAhead = helper.ask("ahead").split(" ", 2);
-            if (processesAndAhead[0].equals("0")) {
-                throw new IOException("it has no process");
-            }
-            long real = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
-            return new ClockReading(real + Long.parseLong(processesAndAhead[1]), System.nanoTime());
         };
+    }
+
+    private HelperProcess helperOf(NodeId node) throws IOException {
+        Clock clock = of(node);
+        HelperProcess helper = clock.helper;
+        Optional<String> failure = clock.failure;
+        if (helper == null || failure.isPresent()) {
+            throw new IOException("its clock cannot be set: " + failure.orElse(""));
+        }
+        return helper;
+    }
+
+    private static long rightNanos(HelperProcess helper) throws IOException {
+        return Long.parseLong(helper.ask("time"));
     }
 }
