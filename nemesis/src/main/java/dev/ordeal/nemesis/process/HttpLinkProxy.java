@@ -4,9 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.nemesis.system.Address;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.StandardSocketOptions;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -16,43 +14,65 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
-/// The HTTP proxy of one node. It forwards each request through the [LinkProxy]'s port of that link. Each connection carries one request,
+/// The HTTP proxy of one node. It hands each connection over to the [LinkProxy], for the link to its host. Each connection carries one request,
 /// because a client could otherwise send requests for several hosts, and so for several links, over one connection.
 final class HttpLinkProxy {
-    private static final int MAX_HEAD = 64 * 1024;
+    /// With what was read beyond it, a head must fit into the buffer of a link.
+    private static final int MAX_HEAD = 32 * 1024;
+
+    private static final int READ_BYTES = 2048;
+    private static final String END_OF_HEAD = "\r\n\r\n";
+    private static final Pattern CONNECTION_FIELD = Pattern.compile("(?i)(proxy-)?connection:");
 
     /// @param doors finds the proxy's port for a host; empty: there is no such host
-    static ServerSocketChannel open(Function<String, Optional<Address>> doors) throws IOException {
-        return Splice.serve(client -> serve(client, doors));
+    static ServerSocketChannel open(LinkProxy links, Function<String, Optional<Address>> doors)
+            throws IOException {
+        return Splice.serve(client -> serve(client, links, doors));
     }
 
-    private static void serve(SocketChannel client, Function<String, Optional<Address>> doors) {
-        try (client) {
-            client.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            InputStream in = Channels.newInputStream(client);
-            Optional<Head> read = Head.read(in);
-            if (read.isEmpty()) {
-                return;
-            }
-            Head head = read.get();
+    private static void serve(
+            SocketChannel client, LinkProxy links, Function<String, Optional<Address>> doors) {
+        try {
+            String received = readThroughHead(client);
+            int bodyStart = received.indexOf(END_OF_HEAD) + END_OF_HEAD.length();
+            Head head = Head.parse(received.substring(0, bodyStart));
             Optional<Address> door = doors.apply(head.host());
             if (door.isEmpty()) {
-                say(client, "HTTP/1.1 502 Bad Gateway\r\n\r\n");
-                client.shutdownOutput();
-                // The client would not read the answer if the rest of its request were refused.
-                in.transferTo(OutputStream.nullOutputStream());
+                refuse(client);
                 return;
             }
-            SocketChannel target = Splice.connect(door.get().host(), door.get().port());
             if (head.tunnel()) {
                 say(client, "HTTP/1.1 200 Connection established\r\n\r\n");
-            } else {
-                say(target, head.forwarded());
             }
-            Splice.run(client, target);
+            String beginning = head.forwarded() + received.substring(bodyStart);
+            links.adopt(door.get(), client, beginning.getBytes(StandardCharsets.ISO_8859_1));
         } catch (IOException e) {
-            // The client learns that from the end of its connection.
+            Splice.close(client);
+        }
+    }
+
+    /// Returns the head of a request, and as much of its body as has come with it.
+    private static String readThroughHead(SocketChannel client) throws IOException {
+        StringBuilder received = new StringBuilder();
+        ByteBuffer buffer = ByteBuffer.allocate(READ_BYTES);
+        while (received.indexOf(END_OF_HEAD) < 0) {
+            if (received.length() >= MAX_HEAD || client.read(buffer.clear()) < 0) {
+                throw new IOException("the head of the request is incomplete or too long");
+            }
+            received.append(
+                    new String(buffer.array(), 0, buffer.position(), StandardCharsets.ISO_8859_1));
+        }
+        return received.toString();
+    }
+
+    private static void refuse(SocketChannel client) throws IOException {
+        try (client) {
+            say(client, "HTTP/1.1 502 Bad Gateway\r\n\r\n");
+            client.shutdownOutput();
+            // The client would not read the answer if the rest of its request were refused.
+            Channels.newInputStream(client).transferTo(OutputStream.nullOutputStream());
         }
     }
 
@@ -62,22 +82,6 @@ final class HttpLinkProxy {
 
     /// The head of an HTTP request to a proxy, and its form for the target. With `CONNECT` it asks for a tunnel.
     record Head(String host, boolean tunnel, String forwarded) {
-        /// Empty if the connection ends before the end of the head.
-        static Optional<Head> read(InputStream in) throws IOException {
-            StringBuilder head = new StringBuilder();
-            while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
-                int one = in.read();
-                if (one < 0) {
-                    return Optional.empty();
-                }
-                if (head.length() == MAX_HEAD) {
-                    throw new IOException("a head of more than " + MAX_HEAD + " bytes");
-                }
-                head.append((char) one);
-            }
-            return Optional.of(parse(head.toString()));
-        }
-
         static Head parse(String text) throws IOException {
             List<String> lines = text.lines().filter(line -> !line.isEmpty()).toList();
             String[] request = lines.isEmpty() ? new String[0] : lines.getFirst().split(" ", -1);
@@ -101,7 +105,7 @@ final class HttpLinkProxy {
             String fields =
                     lines.stream()
                             .skip(1)
-                            .filter(line -> !line.matches("(?i)(proxy-)?connection:.*"))
+                            .filter(line -> !CONNECTION_FIELD.matcher(line).lookingAt())
                             .map(line -> line + "\r\n")
                             .collect(joining());
             String head = request[0] + " " + path + query + " " + request[2] + "\r\n" + fields;

@@ -24,9 +24,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,7 +56,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// One thread owns all state. When [#cut(Set)] returns, the links are cut and no further byte passes.
 public final class LinkProxy implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(LinkProxy.class);
+
     private static final int BUFFER = 64 * 1024;
 
     /// How often one flow is served before the others get their turn.
@@ -71,12 +73,22 @@ public final class LinkProxy implements AutoCloseable {
     /// Returns what it receives. It is the far end of probes, because we do not speak the protocol of every system.
     private final ServerSocketChannel echo;
 
+    private record Route(Link link, Address target) {}
+
+    /// Where each port of this proxy leads.
+    private final Map<Address, Route> routes = new ConcurrentHashMap<>();
+
     /// Where probes enter each link.
     private final Map<Link, Address> echoDoors = new HashMap<>();
 
     private LinkProxy(Selector selector) throws IOException {
         this.selector = selector;
         this.echo = Splice.serve(client -> Splice.pump(client, client));
+    }
+
+    /// Not a constant, because the start of the logging library costs more than all forwarding of a short run.
+    private static Logger log() {
+        return LoggerFactory.getLogger(LinkProxy.class);
     }
 
     public static LinkProxy open() throws IOException {
@@ -94,11 +106,26 @@ public final class LinkProxy implements AutoCloseable {
             onThread(() -> {
                 register(server, SelectionKey.OP_ACCEPT, () -> accept(server, link, target));
             });
+            routes.put(Splice.address(server), new Route(link, target));
             return Splice.address(server);
         } catch (IOException | RuntimeException e) {
             server.close();
             throw e;
         }
+    }
+
+    /// Takes over a connection as if it had been opened to this port of the proxy, and had begun with these bytes.
+    void adopt(Address door, SocketChannel near, byte[] beginning) throws IOException {
+        Route route = Objects.requireNonNull(routes.get(door));
+        prepare(near);
+        tasks.add(() -> {
+            Connection connection = new Connection(route.link, route.target, near);
+            connection.requests.held.put(beginning);
+            connection.requests.received(beginning.length);
+            connections.add(connection);
+            connection.proceed();
+        });
+        selector.wakeup();
     }
 
     /// Whether a byte that is sent over the link comes back in time.
@@ -206,7 +233,7 @@ public final class LinkProxy implements AutoCloseable {
                 key.channel().close();
             }
         } catch (IOException | RuntimeException e) {
-            LOG.error("the links between the nodes broke", e);
+            log().error("the links between the nodes broke", e);
             throw new IllegalStateException(e);
         } finally {
             ended.complete(null);
@@ -232,7 +259,7 @@ public final class LinkProxy implements AutoCloseable {
             }
         } catch (IOException e) {
             // There are no free descriptors, or the opener has closed the connection and knows it.
-            LOG.warn("{}: a connection was not accepted: {}", link, e.getMessage());
+            log().warn("{}: a connection was not accepted: {}", link, e.getMessage());
         }
     }
 
@@ -248,7 +275,7 @@ public final class LinkProxy implements AutoCloseable {
         Connection(Link link, Address target, SocketChannel near) {
             this.link = link;
             this.target = target;
-            this.requests = new Flow(link, near, register(near, 0, this::proceed));
+            this.requests = new Flow(link, near, 0, this::proceed);
         }
 
         private List<Flow> flows() {
@@ -293,8 +320,7 @@ public final class LinkProxy implements AutoCloseable {
                 requests.key.interestOps(0);
                 SocketChannel far = SocketChannel.open();
                 prepare(far);
-                SelectionKey key = register(far, SelectionKey.OP_CONNECT, this::proceed);
-                answers = new Flow(link.reverse(), far, key);
+                answers = new Flow(link.reverse(), far, SelectionKey.OP_CONNECT, this::proceed);
                 far.connect(new InetSocketAddress(target.host(), target.port()));
             }
         }
@@ -348,10 +374,20 @@ public final class LinkProxy implements AutoCloseable {
         /// The other side has received the end.
         private boolean finished;
 
-        Flow(Link link, SocketChannel source, SelectionKey key) {
+        /// False from a read that has emptied the socket until the selector reports it again.
+        private boolean mayBeReadable = true;
+
+        Flow(Link link, SocketChannel source, int interest, Runnable onReady) {
             this.link = link;
             this.source = source;
-            this.key = key;
+            this.key =
+                    register(
+                            source,
+                            interest,
+                            () -> {
+                                mayBeReadable = true;
+                                onReady.run();
+                            });
         }
 
         boolean hasRoom() {
@@ -378,26 +414,32 @@ public final class LinkProxy implements AutoCloseable {
             while (!late.isEmpty() && late.element().untilNanos - System.nanoTime() <= 0) {
                 late.remove();
             }
-            return all - late.stream().mapToInt(Late::bytes).sum();
+            return late.isEmpty() ? all : all - late.stream().mapToInt(Late::bytes).sum();
         }
 
         /// Reads what the source has sent, as far as there is room, and returns whether that was anything.
         boolean read() {
-            if (ended) {
+            if (ended || !mayBeReadable) {
                 return false;
             }
             try {
                 int count = source.read(held);
                 ended = count < 0;
-                Long delay = delays.get(link);
-                if (count > 0 && delay != null) {
-                    late.add(new Late(count, System.nanoTime() + delay));
-                }
+                mayBeReadable = !hasRoom();
+                received(count);
                 return count > 0;
             } catch (IOException e) {
                 ended = true;
                 broken = true;
                 return false;
+            }
+        }
+
+        /// Notes that this many bytes were added to the held ones.
+        void received(int count) {
+            Long delay = delays.get(link);
+            if (count > 0 && delay != null) {
+                late.add(new Late(count, System.nanoTime() + delay));
             }
         }
 
@@ -408,7 +450,7 @@ public final class LinkProxy implements AutoCloseable {
             }
             for (int turn = 0; turn < TURN; turn++) {
                 boolean more = read();
-                if (!write(reverse)) {
+                if (held.position() > 0 && !write(reverse)) {
                     return;
                 }
                 if (ended && held.position() == 0) {

@@ -95,7 +95,7 @@ class ProcessHost extends LocalHost {
             Path written = Files.writeString(directory(from).resolve("routes.new"), ways);
             Files.move(written, routes(from), ATOMIC_MOVE);
         } else if (routing == LinkRouting.HTTP_PROXY && !httpProxies.containsKey(from)) {
-            httpProxies.put(from, HttpLinkProxy.open(host -> doorTo(from, host)));
+            httpProxies.put(from, HttpLinkProxy.open(links(), host -> doorTo(from, host)));
         }
     }
 

@@ -63,6 +63,7 @@ final class HttpLinkProxyTest {
         door = links.listen(LINK, new Address("127.0.0.1", node.getAddress().getPort()));
         proxy =
                 HttpLinkProxy.open(
+                        links,
                         host -> host.equals("n2.ordeal") ? Optional.of(door) : Optional.empty());
         client =
                 HttpClient.newBuilder()
