@@ -131,6 +131,11 @@ public interface NodeHost extends Shells, AutoCloseable {
     /// The state of the node's process, from the operating system.
     Life life(NodeId node);
 
+    /// As [#life(NodeId)], for a caller that asks many times a second. It may lag a moment, and take a paused node as running.
+    default Life recentLife(NodeId node) {
+        return life(node);
+    }
+
     /// The operating system's name for the node's process: `process 4711`.
     String process(NodeId node);
 

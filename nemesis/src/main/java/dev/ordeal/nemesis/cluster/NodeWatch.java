@@ -325,7 +325,10 @@ final class NodeWatch implements AutoCloseable {
         /// @param wholeLog whether every line up to now is needed
         synchronized void look(boolean wholeLog) {
             // A dead process writes no more, so its log is read after the question.
-            Life now = running ? host.life(node) : Life.DEAD;
+            Life now = Life.DEAD;
+            if (running) {
+                now = wholeLog ? host.life(node) : host.recentLife(node);
+            }
             boolean dead = running && !ended && now == Life.DEAD;
             boolean back = running && now == Life.RUNNING && host.cameBack(node);
             if (!dead && !back) {

@@ -197,6 +197,14 @@ public abstract class LocalHost extends PublishedHost<List<LocalProgram>> {
         return started.containsKey(node) ? started(node).getFirst().life() : Life.DEAD;
     }
 
+    /// The JDK knows without a system call whether its child has ended.
+    @Override
+    public Life recentLife(NodeId node) {
+        return started.containsKey(node) && started(node).getFirst().child.isAlive()
+                ? Life.RUNNING
+                : life(node);
+    }
+
     @Override
     public String process(NodeId node) {
         return started.containsKey(node)
@@ -227,7 +235,7 @@ public abstract class LocalHost extends PublishedHost<List<LocalProgram>> {
         while (all.stream().anyMatch(process -> process.life() != Life.DEAD)
                 && System.nanoTime() < deadline
                 && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(1_000_000);
+            LockSupport.parkNanos(20_000_000);
         }
         kill(all, handles);
     }
