@@ -179,6 +179,18 @@ public record Night(
         public boolean failsJob() {
             return details != null && details.failsJob;
         }
+
+        /// The name of the run that the night links to, if there is one.
+        public Stream<String> quotedRecords() {
+            return Sightings.recordsOf(Stream.ofNullable(details == null ? null : details.report));
+        }
+
+        /// The smallest run that shows what its title says.
+        public Sightings.Smallest smallestIn(Signatures memory) {
+            return details != null && details.smallest != null
+                    ? details.smallest
+                    : memory.find(id).orElseThrow().smallest();
+        }
     }
 
     /// What was known about a violation at the end of this night.
@@ -186,6 +198,8 @@ public record Night(
     /// @param since the night that first saw it, or that saw it return
     /// @param lastWithout the last night before that one which ran its campaign; null if there was none
     /// @param report the path in the results directory; null if it has no record
+    /// @param goneOn the night that had declared it gone; null unless it is back
+    /// @param smallest the run that shows the symptom in its title; null if that is the bug's own symptom
     public record Details(
             String campaign,
             String sentence,
@@ -193,11 +207,15 @@ public record Night(
             Sightings.@Nullable Sight lastWithout,
             String command,
             @Nullable String report,
-            boolean failsJob) {}
+            boolean failsJob,
+            Sightings.@Nullable Sight goneOn,
+            Sightings.@Nullable Smallest smallest) {}
 
     public enum State {
-        /// Seen for the first time, or again after it was gone, or still seen after the date in the suite.
+        /// Seen for the first time, or still seen after the date in the suite.
         NEW,
+        /// Seen again after it was gone.
+        BACK,
         /// Seen in an earlier night, or listed in the suite.
         KNOWN,
         /// Not seen for as many nights as the suite demands.

@@ -116,10 +116,26 @@ public record Sightings(
 
     /// The names of the runs that hold its smallest plan, and the report of that.
     public Stream<String> recordsOfSmallest() {
-        return Stream.of(smallest.report(), smallest.plan())
-                .filter(Objects::nonNull)
-                .filter(file -> file.startsWith("runs/"))
-                .map(file -> file.split("/", 3)[1]);
+        return recordsOf(Stream.of(smallest.report(), smallest.plan()).filter(Objects::nonNull));
+    }
+
+    /// The symptoms of its runs that are more severe than its own. Reports name the bug after one of them.
+    public Stream<Trail.Symptom> worseSymptoms() {
+        return trail.symptoms().stream()
+                .filter(symptom ->
+                        symptom.signature().severity().compareTo(signature.severity()) < 0);
+    }
+
+    /// The names of all runs that a report about this bug may quote.
+    public Stream<String> quotedRecords() {
+        return Stream.concat(
+                recordsOfSmallest(),
+                recordsOf(worseSymptoms().flatMap(symptom -> Stream.ofNullable(symptom.report()))));
+    }
+
+    /// The names of the runs that contain these files of the results directory.
+    static Stream<String> recordsOf(Stream<String> files) {
+        return files.filter(file -> file.startsWith("runs/")).map(file -> file.split("/", 3)[1]);
     }
 
     public boolean hasLatestSeed(long seed) {

@@ -32,8 +32,18 @@ public record Trail(
     ///
     /// @param signature without a class of fault
     /// @param report of the run, in the results directory; null if it has no record
+    /// @param smallest the smallest run that shows it; only a symptom that may give the bug its title has one
     public record Symptom(
-            Signature signature, String sentence, String command, @Nullable String report) {}
+            Signature signature,
+            String sentence,
+            String command,
+            @Nullable String report,
+            Sightings.@Nullable Smallest smallest) {
+        public Symptom(
+                Signature signature, String sentence, String command, @Nullable String report) {
+            this(signature, sentence, command, report, null);
+        }
+    }
 
     public static final int MAX_RECORDS = 20;
 

@@ -26,7 +26,7 @@ import java.util.TreeSet;
 
 /// The content of `results/index.html`: the last nights, the open bugs, the searches and the runs.
 record IndexPage(Path results) {
-    private static final int NIGHTS = 30;
+    static final int NIGHTS = 30;
     private static final int SEARCHES = 200;
 
     /// Brings the pages that the index links to up to date, and returns its HTML.

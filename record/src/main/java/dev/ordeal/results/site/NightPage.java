@@ -164,7 +164,9 @@ final class NightPage {
                                 null,
                                 bug.smallest().command(),
                                 bug.smallest().report(),
-                                false));
+                                false,
+                                null,
+                                null));
     }
 
     private static String resource(String name) {

@@ -136,9 +136,20 @@ public final class NightSummary {
         lines.add(Markdown.text(details.sentence()) + "\n");
         String before =
                 details.lastWithout() == null ? "" : ", but not on " + sight(details.lastWithout());
-        lines.add("Seen since %s%s. To repeat it:\n".formatted(sight(details.since()), before));
+        lines.add(
+                details.goneOn() == null
+                        ? "Seen since %s%s. To repeat it:\n"
+                                .formatted(sight(details.since()), before)
+                        : "It was gone on %s, and is back: seen on %s%s. To repeat it:\n"
+                                .formatted(
+                                        sight(details.goneOn()), sight(details.since()), before));
         lines.add(Markdown.block("", List.of(details.command())));
-        Sightings.Smallest smallest = memory.find(seen.id()).orElseThrow().smallest();
+        if (details.smallest() != null) {
+            lines.add(
+                    "\nIts id comes from another violation in the same runs: "
+                            + Markdown.text(memory.find(seen.id()).orElseThrow().title()));
+        }
+        Sightings.Smallest smallest = seen.smallestIn(memory);
         if (!smallest.story().isEmpty()) {
             lines.add(
                     "\nThe smallest run of `%s` (%s):\n"

@@ -113,17 +113,23 @@ public record ResultsSite(Path results) {
             // There is no latest run.
         }
         Set<String> ofNights = new HashSet<>();
+        Set<String> openIds = new HashSet<>();
         for (Sightings bug : Signatures.read(results).all()) {
             retention.neededBy(bug).forEach(needed::add);
             ofNights.addAll(bug.trail().records());
+            if (!bug.count().gone()) {
+                openIds.add(bug.signature().id());
+            }
         }
-        if (retention.perBug() > 0) {
-            // A bug remembers only its latest runs.
-            Night.latest(results, 1)
-                    .forEach(night ->
-                            night.campaigns()
-                                    .forEach(campaign ->
-                                            ofNights.addAll(campaign.tested().records())));
+        // A bug remembers only its latest runs, and earlier summaries may link to others.
+        List<Night> nights =
+                retention.perBug() > 0 ? Night.latest(results, IndexPage.NIGHTS) : List.of();
+        for (Night night : nights) {
+            night.campaigns().forEach(campaign -> ofNights.addAll(campaign.tested().records()));
+            night.signatures().stream()
+                    .filter(seen -> openIds.contains(seen.id()) || night.equals(nights.getLast()))
+                    .flatMap(Night.Seen::quotedRecords)
+                    .forEach(needed::add);
         }
         OffsetDateTime now = OffsetDateTime.now(ZoneId.systemDefault());
         return retention.deleted(

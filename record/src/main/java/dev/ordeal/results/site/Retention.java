@@ -30,9 +30,11 @@ public record Retention(int runs, Duration age, long bytes, boolean violated, in
         this(runs, age, bytes, violated, 0);
     }
 
-    /// The runs of a bug that must be kept.
+    /// The runs of a bug that must be kept. Those that an open bug quotes may exceed `perBug`.
     Stream<String> neededBy(Sightings bug) {
-        return perBug > 0 ? bug.recordsByValue().stream().limit(perBug) : bug.recordsOfSmallest();
+        return Stream.concat(
+                bug.count().gone() ? bug.recordsOfSmallest() : bug.quotedRecords(),
+                bug.recordsByValue().stream().limit(perBug));
     }
 
     /// @param all the latest first

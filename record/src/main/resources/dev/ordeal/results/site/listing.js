@@ -10,22 +10,23 @@ function listing(top, files) {
   const sum = (night, figure) => night.campaigns.reduce((total, campaign) => total + campaign[figure], 0);
   const revision = (name) => (/^[0-9a-f]{13,}$/.test(name) ? name.slice(0, 12) : name);
   const sight = (seen) => (seen.revision ? `revision ${revision(seen.revision)} (night ${seen.night})` : "night " + seen.night);
-  const stateOf = (group) => ["NEW", "KNOWN", "GONE"].find((state) => group.some((seen) => seen.state === state)).toLowerCase();
+  const stateOf = (group) => ["NEW", "BACK", "KNOWN", "GONE"].find((state) => group.some((seen) => seen.state === state)).toLowerCase();
 
   // ---------------------------------------------------------------- nights
   const OUTCOMES = {
-    valid: ["✓", "no violation"], new: ["✕", "new bug"], failing: ["●", "job failed without a new bug"], known: ["○", "known bug"], undecided: ["?", "undecided"], failed: ["!", "failed to run"],
+    valid: ["✓", "no violation"], new: ["✕", "new or returned bug"], failing: ["●", "job failed without a new bug"], known: ["○", "known bug"], undecided: ["?", "undecided"], failed: ["!", "failed to run"],
   };
   /** A night with known bugs may have exit code 0, but is not valid. */
   function outcomeOf(night) {
     const has = (state) => night.signatures.some((seen) => seen.state === state);
-    if (has("NEW")) return "new";
+    if (has("NEW") || has("BACK")) return "new";
     if (night.exitCode === 0) return has("KNOWN") || sum(night, "violated") ? "known" : "valid";
     return night.exitCode === 1 ? "failing" : night.exitCode === 2 ? "undecided" : "failed";
   }
   function headline(night) {
     const bugs = (state) => night.signatures.filter((seen) => seen.state === state).filter((seen, i, all) => all.findIndex((other) => other.group === seen.group) === i);
-    const [fresh, known, gone] = ["NEW", "KNOWN", "GONE"].map(bugs), outcome = outcomeOf(night);
+    const [fresh, back, known, gone] = ["NEW", "BACK", "KNOWN", "GONE"].map(bugs), outcome = outcomeOf(night);
+    if (back.length) return (fresh.length ? plural(fresh.length, "new bug") + ", and " : "") + plural(back.length, "bug is", "bugs are") + " back";
     if (fresh.length) {
       const [since, ...others] = new Set(fresh.map((seen) => seen.details?.since.revision));
       return plural(fresh.length, "new bug") + (since && !others.length ? ", seen since revision " + revision(since) : "");

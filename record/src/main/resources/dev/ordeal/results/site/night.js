@@ -17,11 +17,12 @@
   // ---------------------------------------------------------------- what broke, since when, and how to repeat it
   function drawBug(group) {
     const violations = group.map((seen) => ({ ...seen, ...details[seen.id] })).sort((a, b) => (b.state === "NEW") - (a.state === "NEW"));
-    const { since, lastWithout, campaign, runs: tonight, state, failsJob } = violations[0];
+    const { since, goneOn, lastWithout, campaign, runs: tonight, state, failsJob } = violations[0];
     const seen = tonight ? ["seen in " + plural(tonight, "run"), ...(campaign ? [" of the campaign ", campaignLink(campaign)] : [])]
       : [state === "GONE" ? "no longer seen" : "not seen, but not yet known to be fixed"];
     return list.bug(violations, [
-      [state === "GONE" ? "First seen" : "Since", since && [el("b", {}, list.sight(since)), lastWithout ? "; not seen at " + list.sight(lastWithout) : ""]],
+      [state === "GONE" ? "First seen" : state === "BACK" ? "Back since" : "Since", since && [el("b", {}, list.sight(since)), lastWithout ? "; not seen at " + list.sight(lastWithout) : ""]],
+      ["Was gone", goneOn && "at " + list.sight(goneOn)],
       ["This night", [...seen, failsJob && state === "KNOWN" ? "; it fails the job until it is fixed, or until you add its id under \"known\" in the suite file" : ""]],
     ]);
   }
@@ -86,6 +87,7 @@
   // Known bugs come after the night's tests if there is news, so that the first screen has room for both.
   const hasNews = ["new", "undecided", "failed"].includes(list.outcomeOf(night));
   showBugs("new", "New");
+  showBugs("back", "Back");
   if (!hasNews) showBugs("known", "Still open");
   showDoubts();
   showTested();

@@ -126,14 +126,17 @@
       const { id } = bug.signature, place = mentions.findIndex((seen) => seen.id === id), seen = mentions[place];
       const state = bug.gone ? "GONE" : site.nights.at(-1)?.signatures.includes(seen) ? seen.state : "KNOWN";
       return {
-        ...bug, since: bug.first, ...seen?.details, id, state, smallest: bug, title: seen?.details ? seen.title : site.titles[id],
+        ...bug, since: bug.trail.since || bug.first, ...seen?.details, id, state, smallest: seen?.details?.smallest || bug, title: seen?.details ? seen.title : site.titles[id],
         place: seen ? place : mentions.length, group: seen?.group || id, issue: seen?.issue,
       };
     }).sort((a, b) => a.place - b.place);
     const draw = (some) => [...group(some, (bug) => bug.group).values()].map((violations) => {
-      const { since, last, runs: runCount, nights, campaign, story, repeats, smallest } = violations[0];
+      const { since, goneOn, first, last, runs: runCount, nights, campaign, smallest } = violations[0], { story, repeats } = smallest;
+      const total = `; seen in ${plural(runCount, "run")} on ${plural(nights, "night")}, last on ${last.night} by the campaign ${campaign}`;
+      const isBack = since.night !== first.night;
       return list.bug(violations, [
-        ["Since", [el("b", {}, list.sight(since)), `; seen in ${plural(runCount, "run")} on ${plural(nights, "night")}, last on ${last.night} by the campaign ${campaign}`]],
+        ["Back since", isBack && [el("b", {}, list.sight(since)), goneOn ? "; it was gone at " + list.sight(goneOn) : ""]],
+        isBack ? ["First seen", list.sight(first) + total] : ["Since", [el("b", {}, list.sight(since)), total]],
         ["Smallest run", story.length && el("details", { class: "story" }, el("summary", {}, "What happens in it" + (repeats ? ` (${repeats})` : "")),
           el("pre", {}, [...story, "", smallest.command].join("\n")), list.link(smallest.report, "its report"))],
       ]);

@@ -176,7 +176,9 @@ final class SitePageIT {
                         new Sight("2026-03-01", "good1"),
                         "ordeal replay lost.json",
                         null,
-                        true);
+                        true,
+                        null,
+                        null);
         Night.Tested tested =
                 new Night.Tested(
                         List.of("ordeal run register"),

@@ -72,6 +72,18 @@ record Absences(List<Night> earlier, Night tonight) {
                 .orElse(null);
     }
 
+    /// The last night that declared the bug gone; null if it is not among the earlier nights.
+    Sightings.@Nullable Sight goneOn(String id) {
+        return earlier.reversed().stream()
+                .filter(night ->
+                        night.signatures().stream()
+                                .anyMatch(seen ->
+                                        seen.id().equals(id) && seen.state() == Night.State.GONE))
+                .map(night -> new Sightings.Sight(night.night(), night.revision()))
+                .findFirst()
+                .orElse(null);
+    }
+
     private static long decided(Night.Campaign campaign) {
         return campaign.valid() + campaign.violated();
     }

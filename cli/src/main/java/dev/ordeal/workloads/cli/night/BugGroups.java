@@ -10,8 +10,10 @@ import dev.ordeal.results.record.Secrets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Groups the violations of a night whose runs have a symptom in common, because one bug often breaks several rules. A group has only
 /// violations of one state that all fail the job or all do not, so that a known one hides no other.
@@ -21,8 +23,13 @@ record BugGroups(List<News> news, Suite suite) {
                     .thenComparing(one -> one.bug.signature().severity())
                     .thenComparing(News::runs, Comparator.reverseOrder());
 
+    private static final Comparator<Symptom> BEST_TITLE_FIRST =
+            Comparator.comparing((Symptom symptom) -> symptom.signature().severity())
+                    .thenComparing(symptom -> symptom.smallest() == null);
+
     /// @param runs the number of tonight's runs that showed it
-    record News(Sightings bug, State state, long runs) {
+    /// @param goneOn null unless it is back
+    record News(Sightings bug, State state, long runs, Sightings.@Nullable Sight goneOn) {
         String id() {
             return bug.signature().id();
         }
@@ -107,7 +114,7 @@ record BugGroups(List<News> news, Suite suite) {
         Symptom worst = ownSymptom(leader.bug);
         for (News member : members) {
             for (Symptom symptom : symptomsOf(member).toList()) {
-                if (symptom.signature().severity().compareTo(worst.signature().severity()) < 0) {
+                if (BEST_TITLE_FIRST.compare(symptom, worst) < 0) {
                     leader = member;
                     worst = symptom;
                 }
@@ -122,25 +129,26 @@ record BugGroups(List<News> news, Suite suite) {
                 symptomOf(bug.signature()),
                 bug.sentence(),
                 bug.smallest().command(),
-                bug.smallest().report());
+                bug.smallest().report(),
+                bug.smallest());
     }
 
     private Seen seen(News member, Group group) {
         Sightings bug = member.bug;
         News leader = group.members.getFirst();
         Symptom shown = member.equals(leader) ? group.worst : ownSymptom(bug);
-        String title =
-                member.hasSymptom(shown.signature())
-                        ? bug.title()
-                        : "%s (in runs with %s)"
-                                .formatted(
-                                        shown.signature().titleWithoutFaults(),
-                                        bug.signature().titleWithoutFaults());
+        boolean isOwn = member.hasSymptom(shown.signature());
+        String title = isOwn ? bug.title() : shown.signature().titleWithoutFaults();
+        Sightings.Smallest smallest =
+                Objects.requireNonNullElse(
+                        shown.smallest(),
+                        new Sightings.Smallest(
+                                null, "", List.of(), shown.command(), shown.report()));
         String issue =
                 Optional.ofNullable(suite.known().get(member.id()))
                         .map(Suite.Known::issue)
                         .orElse("");
-        String report = shown.report() == null ? bug.smallest().report() : shown.report();
+
         var details =
                 new Night.Details(
                         bug.campaign(),
@@ -148,8 +156,10 @@ record BugGroups(List<News> news, Suite suite) {
                         bug.since(),
                         bug.trail().lastWithout(),
                         shown.command(),
-                        report,
-                        failsJob(member));
+                        shown.report() == null ? bug.smallest().report() : shown.report(),
+                        failsJob(member),
+                        member.goneOn,
+                        isOwn ? null : smallest);
         return new Seen(
                 member.id(),
                 Secrets.KNOWN.masked(title),

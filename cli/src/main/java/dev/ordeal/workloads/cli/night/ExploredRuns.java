@@ -116,6 +116,7 @@ record ExploredRuns(
                                 List.of());
                         violations.addRun(found.signature(), found.violation(), typed, null);
                         triage.keepIfSmaller(found.signature(), found);
+                        triage.keepWorstSymptom(turn, found.signature(), found.violation(), null);
                     }
                 };
         LinuxCluster.requireMachine();

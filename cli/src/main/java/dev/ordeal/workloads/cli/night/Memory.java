@@ -57,7 +57,11 @@ final class Memory {
     }
 
     private void announce(Sightings bug, State state, long runs) {
-        news.put(bug.signature().id(), new BugGroups.News(bug, state, runs));
+        String id = bug.signature().id();
+        news.put(
+                id,
+                new BugGroups.News(
+                        bug, state, runs, state == State.BACK ? absences.goneOn(id) : null));
     }
 
     private void addFound(Sightings tonight) {
@@ -72,7 +76,8 @@ final class Memory {
         Suite.Known listed = suite.known().get(id);
         boolean isKnown = listed == null ? wasOpen : !Nights.date(night).isAfter(listed.until());
         remember(bug);
-        announce(bug, isKnown ? State.KNOWN : State.NEW, tonight.count().runs());
+        State unexpected = earlier == null || wasOpen ? State.NEW : State.BACK;
+        announce(bug, isKnown ? State.KNOWN : unexpected, tonight.count().runs());
     }
 
     private void addMissed(Sightings bug) {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Reports a night that has ended: on the terminal, in Markdown, as JUnit XML, and to GitHub Actions.
 ///
@@ -63,14 +64,13 @@ record NightReport(Night night, Signatures signatures, Path folder) {
             return;
         }
         Night.Details details = Objects.requireNonNull(first.details());
-        Sightings.Smallest run = signatures.find(first.id()).orElseThrow().smallest();
-        if (!details.command().equals(run.command())) {
-            out.printf(
-                    "  %s%n  %s%n  The smallest run of %s:%n",
-                    details.sentence(), details.command(), first.id());
-        }
-        run.story().forEach(line -> out.println("  " + line));
-        out.printf("  %s%n  %s%n", run.repeats(), run.command());
+        Sightings.Smallest run = first.smallestIn(signatures);
+        Stream.concat(
+                        run.story().isEmpty()
+                                ? Stream.of(details.sentence())
+                                : run.story().stream(),
+                        Stream.of(run.repeats(), run.command()).filter(line -> !line.isEmpty()))
+                .forEach(line -> out.println("  " + line));
     }
 
     private static String annotation(List<Seen> group) {
@@ -80,10 +80,7 @@ record NightReport(Night night, Signatures signatures, Path folder) {
         String title =
                 escaped(
                         "%s violation %s: %s"
-                                .formatted(
-                                        first.state().name().toLowerCase(Locale.ROOT),
-                                        ids,
-                                        first.title()));
+                                .formatted(adjective(first.state()), ids, first.title()));
         return "::error title=%s::%s"
                 .formatted(
                         title.replace(":", "%3A").replace(",", "%2C"),
@@ -106,7 +103,7 @@ record NightReport(Night night, Signatures signatures, Path folder) {
             for (Seen seen : night.signatures()) {
                 Sightings all = signatures.find(seen.id()).orElseThrow();
                 if (all.campaign().equals(campaign.name())) {
-                    cases.add(testCase(seen, all));
+                    cases.add(testCase(seen));
                 }
             }
             String name = night.suite() + "." + campaign.name();
@@ -115,18 +112,23 @@ record NightReport(Night night, Signatures signatures, Path folder) {
         return JUnitReport.suites(suites);
     }
 
-    private static JUnitReport.Case testCase(Seen seen, Sightings known) {
-        String state = seen.state().name().toLowerCase(Locale.ROOT);
+    private JUnitReport.Case testCase(Seen seen) {
+        Sightings.Smallest run = seen.smallestIn(signatures);
+        String state = adjective(seen.state());
         String kind =
                 switch (seen.state()) {
-                    case NEW -> "failure";
+                    case NEW, BACK -> "failure";
                     case KNOWN -> seen.failsJob() ? "failure" : "skipped";
                     case GONE -> "";
                 };
         return new JUnitReport.Case(
                 seen.title() + " (" + seen.id() + ")",
                 kind,
-                state + " violation: " + known.sentence(),
-                String.join("\n", known.smallest().story()) + "\n" + known.smallest().command());
+                state + " violation: " + Objects.requireNonNull(seen.details()).sentence(),
+                String.join("\n", run.story()) + "\n" + run.command());
+    }
+
+    private static String adjective(Night.State state) {
+        return state == Night.State.BACK ? "returned" : state.name().toLowerCase(Locale.ROOT);
     }
 }

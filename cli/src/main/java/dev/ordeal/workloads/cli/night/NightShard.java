@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.night.Night;
+import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.campaign.Shard;
@@ -123,13 +124,15 @@ record NightShard(Night night, SortedMap<String, JsonNode> searches) {
     }
 
     private static String line(Night.Seen seen) {
+        Sightings.Sight goneOn = seen.details() == null ? null : seen.details().goneOn();
         return String.format(
                 Locale.ROOT,
-                "%-5s %s  %s (%s tonight)%s",
+                "%-5s %s  %s (%s tonight%s)%s",
                 seen.state(),
                 seen.id(),
                 seen.title(),
                 Plural.of(seen.runs(), "run"),
+                goneOn == null ? "" : "; it was gone on " + goneOn.night(),
                 seen.issue().isEmpty() ? "" : ", " + seen.issue());
     }
 }

@@ -17,6 +17,7 @@ import dev.ordeal.workloads.triage.BugId;
 import dev.ordeal.workloads.triage.Confirmed;
 import dev.ordeal.workloads.triage.SeenBugs;
 import dev.ordeal.workloads.triage.SeenBugs.Novelty;
+import dev.ordeal.workloads.triage.Shrunk;
 import dev.ordeal.workloads.triage.Triage;
 import dev.ordeal.workloads.triage.Triaged;
 import dev.ordeal.workloads.triage.Violation;
@@ -24,8 +25,10 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,9 @@ final class NightTriage {
     private final Path results;
     private final PrintWriter out;
     private final SeenBugs seenBugs = new SeenBugs();
+
+    /// Pairs of a bug and a symptom. One that did not repeat is not shrunk again in each later run.
+    private final Set<List<Signature>> triedSymptoms = new HashSet<>();
 
     NightTriage(Violations violations, Path results, PrintWriter out) {
         this.out = out;
@@ -88,6 +94,7 @@ final class NightTriage {
                             command,
                             List.of(plan.spec().seed()));
                     violations.addRun(signature, violation, command, recorded);
+                    keepWorstSymptom(turn, signature, violation, recorded);
                 });
     }
 
@@ -98,7 +105,11 @@ final class NightTriage {
         Scenario plan = violation.plan();
         boolean isDeterministic = Executor.of(plan).isDeterministic();
         Optional<Triaged> triaged =
-                isDeterministic ? triage(turn, plan).run(plan, violation.bug()) : Optional.empty();
+                isDeterministic
+                        ? triage(turn, plan)
+                                .knowing(violations.known()::match)
+                                .run(plan, violation.bug())
+                        : Optional.empty();
         if (triaged.orElse(null) instanceof Triaged.Known similar) {
             similar.doubt().ifPresent(why -> turn.doubt(command + ": " + why));
         }
@@ -120,7 +131,42 @@ final class NightTriage {
         } else if (violations.planOf(signature).isEmpty()) {
             violations.keep(signature, plan, repeats(violation), recorded);
         }
+        keepWorstSymptom(turn, signature, violation, recorded);
         return known.isPresent() ? Novelty.KNOWN : Novelty.NEW;
+    }
+
+    /// Shrinks a run once more, for its worst symptom. A bug is named after that symptom, but the smallest run that
+    /// breaks a rule inside a node usually ends before any client is harmed.
+    void keepWorstSymptom(
+            Turn turn, Signature signature, Violation violation, @Nullable JudgedRun recorded) {
+        List<BugId> withOwnIds = BugId.allIn(violation.plan(), violation.judgement());
+        BugId worst =
+                Violations.symptomsIn(violation).stream()
+                        .filter(bug -> !withOwnIds.contains(bug))
+                        .min(Comparator.comparing(bug -> bug.toSignature().severity()))
+                        .orElse(violation.bug());
+        if (!violations.lacksRunFor(signature, worst)
+                || !triedSymptoms.add(
+                        List.of(signature, BugGroups.symptomOf(worst.toSignature())))) {
+            return;
+        }
+        Scenario plan = violation.plan();
+        Violation whole = new Violation(worst, plan, violation.judgement());
+        if (Executor.of(plan).isDeterministic()) {
+            Triage triage = triage(turn, plan);
+            triage.confirm(
+                            triage.shrinkIfPossible(plan, worst)
+                                    .map(Shrunk::violation)
+                                    .orElse(whole))
+                    .ifPresent(run ->
+                            violations.keepSymptom(
+                                    signature,
+                                    run.violation(),
+                                    "violated again in a recorded run",
+                                    run.judged()));
+        } else if (recorded != null) {
+            violations.keepSymptom(signature, whole, "not shrunk", recorded);
+        }
     }
 
     /// Runs the plan of a bug of an earlier night. So small a plan often tests too little, which does not count against the night.
@@ -149,6 +195,7 @@ final class NightTriage {
         violations.known().counted(again, signature);
         violations.add(turn.campaign(), signature, remembered.sentence(), command, List.of());
         violations.addRun(signature, again, command, null);
+        keepWorstSymptom(turn, signature, again, null);
         report(turn, plan, judgement, bug.othersIn(plan, judgement), null, command);
         new Triage(results, new Cancellation())
                 .shrinking(
@@ -198,7 +245,6 @@ final class NightTriage {
         Duration cap = Duration.ofSeconds(Math.clamp((long) turn.secondsLeft() / 2, 20, 120));
         return new Triage(results, new Cancellation())
                 .shrinking(runs, cap)
-                .knowing(violations.known()::match)
                 .watchedBy(
                         new Triage.Listener() {
                             @Override

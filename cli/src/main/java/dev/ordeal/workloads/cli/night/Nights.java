@@ -130,7 +130,8 @@ record Nights(Path results) {
         return ended;
     }
 
-    /// The last nights of the suite. They reach back to before the last sighting of each bug that may be gone tonight, and no further.
+    /// The last nights of the suite. They reach back to before the last sighting of each bug that may be gone
+    /// tonight, or is back.
     private List<Night> earlier(Progress progress) {
         Night tonight = progress.night();
         int missed =
@@ -142,11 +143,15 @@ record Nights(Path results) {
                         .mapToInt(bug -> bug.count().missed())
                         .max()
                         .orElse(0);
+        boolean isAnyBack =
+                progress.found().stream()
+                        .flatMap(bug -> progress.before().find(bug.signature().id()).stream())
+                        .anyMatch(bug -> bug.count().gone());
         return Night.newestFirst(results)
                 .filter(night ->
                         night.suite().equals(tonight.suite())
                                 && !night.night().equals(tonight.night()))
-                .limit(RECENT + missed)
+                .limit(isAnyBack ? Long.MAX_VALUE : RECENT + missed)
                 .toList()
                 .reversed();
     }

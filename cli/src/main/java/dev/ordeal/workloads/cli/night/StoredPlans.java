@@ -50,6 +50,7 @@ record StoredPlans(Violations violations, NightTriage triage, Path results, Prin
                             List.of());
                     violations.addRun(signature, violation, Program.command("retest", file), null);
                     triage.keepIfSmaller(signature, found);
+                    triage.keepWorstSymptom(turn, signature, violation, found.judged());
                 });
     }
 }

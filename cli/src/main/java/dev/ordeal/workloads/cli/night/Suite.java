@@ -46,7 +46,7 @@ record Suite(
 
     boolean failsOn(String id, Night.State state) {
         return switch (state) {
-            case NEW -> true;
+            case NEW, BACK -> true;
             case KNOWN -> failsOnUnlisted && !known.containsKey(id);
             case GONE -> false;
         };

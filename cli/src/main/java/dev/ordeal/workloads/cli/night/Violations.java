@@ -1,7 +1,7 @@
 package dev.ordeal.workloads.cli.night;
 
-import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Severity;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Sightings;
@@ -123,20 +123,54 @@ final class Violations {
     ///
     /// @param run the recorded run of that plan; null if there is none
     void keep(Signature signature, Scenario plan, String repeats, @Nullable JudgedRun run) {
+        Sightings.Smallest smallest = store(planName(signature), plan, repeats, run);
+        found.computeIfPresent(signature.id(), (id, seen) -> seen.shownBy(smallest));
+        addRecord(signature, plan, run);
+    }
+
+    private Sightings.Smallest store(
+            String name, Scenario plan, String repeats, @Nullable JudgedRun run) {
         List<String> story =
                 run == null ? List.of() : run.story().stream().map(Secrets.KNOWN::masked).toList();
         String report = directoryOf(run).map(ResultsSite::reportOf).orElse(null);
-        Path file = results.resolve(planName(signature));
+        Path file = results.resolve(name);
         Plans.write(plan, file);
+        return new Sightings.Smallest(
+                name, repeats, story, Program.command("replay", file), report);
+    }
+
+    /// Whether this symptom may give a bug its title, and no run has been kept for it or for one as severe.
+    boolean lacksRunFor(Signature signature, BugId symptom) {
+        Severity severity = symptom.toSignature().severity();
+        return severity.compareTo(signature.severity()) < 0
+                && Objects.requireNonNull(found.get(signature.id()))
+                        .worseSymptoms()
+                        .noneMatch(other ->
+                                other.smallest() != null
+                                        && other.signature().severity().compareTo(severity) <= 0);
+    }
+
+    /// Stores the smallest run in which a bug has a more severe symptom than its own.
+    void keepSymptom(Signature signature, Violation shown, String repeats, JudgedRun run) {
+        Signature name = BugGroups.symptomOf(shown.bug().toSignature());
         Sightings.Smallest smallest =
-                new Sightings.Smallest(
-                        planName(signature),
+                store(
+                        "plans/%s-%s.json".formatted(signature.id(), name.id()),
+                        shown.plan(),
                         repeats,
-                        story,
-                        Program.command("replay", file),
-                        report);
-        found.computeIfPresent(signature.id(), (id, seen) -> seen.shownBy(smallest));
-        addRecord(signature, plan, run);
+                        run);
+        Sightings seen = Objects.requireNonNull(found.get(signature.id()));
+        List<Symptom> symptoms = new ArrayList<>(seen.trail().symptoms());
+        symptoms.removeIf(symptom -> symptom.signature().equals(name));
+        symptoms.add(
+                new Symptom(
+                        name,
+                        Secrets.KNOWN.masked(shown.sentence()),
+                        smallest.command(),
+                        smallest.report(),
+                        smallest));
+        found.put(signature.id(), seen.with(seen.trail().showing(symptoms)));
+        addRecord(signature, shown.plan(), run);
     }
 
     private static Optional<RunDirectory> directoryOf(@Nullable JudgedRun run) {
@@ -167,17 +201,32 @@ final class Violations {
         String report = directoryOf(run).map(ResultsSite::reportOf).orElse(null);
         Sightings seen = Objects.requireNonNull(found.get(signature.id()));
         List<Symptom> symptoms = new ArrayList<>(seen.trail().symptoms());
-        for (Finding finding : judgement.violated()) {
-            for (BugId bug : BugId.allIn(plan, new Judgement(List.of(finding)))) {
-                Signature name = BugGroups.symptomOf(bug.toSignature());
-                if (symptoms.stream().noneMatch(symptom -> symptom.signature().equals(name))) {
-                    String sentence =
-                            Secrets.KNOWN.masked(new Violation(bug, plan, judgement).sentence());
-                    symptoms.add(new Symptom(name, sentence, command, report));
-                }
+        for (BugId bug : symptomsIn(violation)) {
+            Signature name = BugGroups.symptomOf(bug.toSignature());
+            if (symptoms.stream().noneMatch(symptom -> symptom.signature().equals(name))) {
+                String sentence =
+                        Secrets.KNOWN.masked(new Violation(bug, plan, judgement).sentence());
+                symptoms.add(
+                        keptEarlier(signature, name)
+                                .orElse(new Symptom(name, sentence, command, report)));
             }
         }
         found.put(signature.id(), seen.with(seen.trail().showing(symptoms)));
+    }
+
+    /// All that went wrong in the run of a violation, including its consequences.
+    static List<BugId> symptomsIn(Violation violation) {
+        return violation.judgement().violated().stream()
+                .flatMap(finding ->
+                        BugId.allIn(violation.plan(), new Judgement(List.of(finding))).stream())
+                .toList();
+    }
+
+    private Optional<Symptom> keptEarlier(Signature signature, Signature name) {
+        return earlier.find(signature.id()).filter(bug -> !bug.count().gone()).stream()
+                .flatMap(Sightings::worseSymptoms)
+                .filter(symptom -> symptom.smallest() != null && symptom.signature().equals(name))
+                .findFirst();
     }
 
     private static String planName(Signature signature) {

@@ -187,8 +187,7 @@ final class MemoryTest {
                         tuple(leader, leader),
                         tuple(counter.signature().id(), leader),
                         tuple(alone.signature().id(), alone.signature().id()));
-        assertThat(seen.getFirst().title())
-                .contains("an acknowledged write was lost", "early answer");
+        assertThat(seen.getFirst().title()).isEqualTo("commit: an acknowledged write was lost");
         assertThat(seen.getFirst().details())
                 .hasFieldOrPropertyWithValue("command", "run early answer");
 

@@ -58,9 +58,9 @@ final class NightlyCommandTest {
                 folder.toString());
     }
 
-    /// Three nights: with a planted bug, the same again, and without it.
+    /// Two nights with a planted bug, two without it, and one with it.
     @Test
-    void aViolationIsNewThenKnownThenGone() throws IOException {
+    void aViolationIsNewThenKnownThenGoneThenBack() throws IOException {
         String stale = ", rate: 2000, keys: 1, bug: backup-reads";
         assertThat(night("2026-03-01", stale)).as("%s%s", out, err).isOne();
         Seen seen = summary("2026-03-01").signatures().getFirst();
@@ -82,6 +82,14 @@ final class NightlyCommandTest {
         assertThat(summary("2026-03-03").signatures())
                 .extracting(Seen::id, Seen::state)
                 .containsExactly(tuple(seen.id(), State.GONE));
+
+        assertThat(night("2026-03-04", "")).isZero();
+        assertThat(night("2026-03-05", stale)).isOne();
+        assertThat(out.toString())
+                .containsPattern("BACK  " + seen.id() + ".*it was gone on 2026-03-03");
+        assertThat(folder.resolve("nights/2026-03-05/summary.md"))
+                .content()
+                .contains("It was gone on 2026-03-03");
     }
 
     @Test

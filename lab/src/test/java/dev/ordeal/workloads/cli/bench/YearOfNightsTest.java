@@ -35,6 +35,7 @@ final class YearOfNightsTest {
     void bugsComeAndGoWhileSeedsStayFreshAndTheResultsSmall() throws IOException {
         YearOfNights year = new YearOfNights();
         Map<Spell, Set<String>> idsOfSpells = new LinkedHashMap<>();
+        Set<String> everSeen = new HashSet<>();
         Set<String> open = new HashSet<>();
         for (int number = 1; number <= YearOfNights.NIGHTS; number++) {
             Night night = year.play(number, results);
@@ -54,9 +55,10 @@ final class YearOfNightsTest {
             // A planted bug may break another rule, and so get another id, on a later night.
             for (Seen seen : night.signatures()) {
                 if (seen.runs() > 0) {
+                    State unexpected = everSeen.add(seen.id()) ? State.NEW : State.BACK;
                     assertThat(seen.state())
                             .as("%s", night)
-                            .isEqualTo(open.add(seen.id()) ? State.NEW : State.KNOWN);
+                            .isEqualTo(open.add(seen.id()) ? unexpected : State.KNOWN);
                     idsOfSpells
                             .computeIfAbsent(
                                     Objects.requireNonNull(spell), first -> new HashSet<>())

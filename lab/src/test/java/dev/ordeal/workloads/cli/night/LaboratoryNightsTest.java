@@ -3,9 +3,11 @@ package dev.ordeal.workloads.cli.night;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.ordeal.checker.commit.CommitRules;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Night.State;
+import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.workloads.cli.Main;
 import dev.ordeal.workloads.session.ExitCode;
@@ -91,6 +93,34 @@ final class LaboratoryNightsTest {
                 .containsExactly(tuple(seen.id(), State.GONE));
         assertThat(Signatures.read(folder).all().getFirst().count().last().revision())
                 .isEqualTo("r-2026-03-02");
+    }
+
+    /// Its id comes from a rule inside the nodes, whose smallest run loses nothing.
+    @Test
+    void theRunThatShowsTheTitleOfABugIsShrunkAndKept() throws IOException {
+        Path suite =
+                Files.writeString(
+                        folder.resolve("suite.yaml"),
+                        """
+                        keep: {runs: 1, per_bug: 1}
+                        campaigns:
+                          early: {run: register, cluster: sim, bug: ack-on-append, faults: "partition:leader", nodes: 3, rate: 30, time: 6s, runs: 3}
+                        """);
+
+        assertThat(ordeal("nightly", suite.toString(), "--date=2026-03-01", "--results=" + folder))
+                .isOne();
+
+        Seen seen = summary("2026-03-01").signatures().getFirst();
+        Sightings.Smallest smallest = seen.smallestIn(Signatures.read(folder));
+        assertThat(seen.title())
+                .isIn(
+                        "commit: an acknowledged write was lost",
+                        "linearizable register: lost write");
+        assertThat(seen.details()).hasFieldOrPropertyWithValue("report", smallest.report());
+        assertThat(smallest.report()).contains("-shrunk-");
+        assertThat(folder.resolve(smallest.report()).resolveSibling("verdict.json"))
+                .content()
+                .containsAnyOf(CommitRules.ACKNOWLEDGED, "lost write");
     }
 
     @Test
