@@ -7,8 +7,6 @@ budget: 3h
 fail_on: unlisted
 keep: {runs: 500, days: 30, size: 2, per_bug: 3}
 campaigns:
-  fixed bugs:            # the smallest runs that showed planted bugs, without the bugs
-    plans: suites/plans
   containers:
     run: [register, append]
     cluster: docker
@@ -18,15 +16,6 @@ campaigns:
     clients: 60
     time: 40s
     weight: 3
-  upgrade:               # from 0.3.0, which needs a clone with its history
-    run: [register, append]
-    cluster: docker
-    upgrade-from: "2361dd8d3990ea5187fd90dc965a759dc7daa7e7"
-    faults: "partition,kill"
-    nodes: 3
-    rate: 50
-    clients: 60
-    time: 40s
   processes:
     run: [register, append]
     cluster: process
@@ -36,6 +25,17 @@ campaigns:
     clients: 60
     time: 40s
     weight: 3
+  fixed bugs:            # the smallest runs that showed planted bugs, without the bugs
+    plans: suites/plans
+  upgrade:               # from 0.3.0, which needs a clone with its history
+    run: [register, append]
+    cluster: docker
+    upgrade-from: "2361dd8d3990ea5187fd90dc965a759dc7daa7e7"
+    faults: "partition,kill"
+    nodes: 3
+    rate: 50
+    clients: 60
+    time: 40s
   seeds:                 # last, because its short runs fill whatever time is left
     sim: [register, append, sus]
     weight: 3

@@ -23,7 +23,7 @@ public record Overload(long waitingPercent, long rate) {
                 new TreeMap<>(Map.of("waitingPercent", waitingPercent, "rate", rate)));
     }
 
-    static Optional<Overload> in(History history) {
+    public static Optional<Overload> in(History history) {
         for (NemesisEvent event : history.nemesis()) {
             if (event instanceof NemesisEvent.Foreign foreign
                     && foreign.f().equals(EVENT)

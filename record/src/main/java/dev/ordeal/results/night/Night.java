@@ -1,5 +1,7 @@
 package dev.ordeal.results.night;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.StoredJson;
 import java.io.IOException;
@@ -18,11 +20,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The summary of a night of tests: the content of `results/nights/NIGHT/nightly.json`, written when the night ends.
+/// The summary of a night of tests: the content of `results/nights/NIGHT/nightly.json`, which is
+/// rewritten while the night runs.
 ///
 /// @param night its date, such as `2026-03-01`; a second night of that date is `2026-03-01-2`
 /// @param revision the revision of the tested system; empty if unknown
 /// @param startedAt ISO 8601, with the offset from UTC
+/// @param endedAt empty while the night is running, or if it was stopped
 /// @param signatures that were seen in this night, and those that are gone since this night; new ones first
 public record Night(
         String night,
@@ -48,6 +52,10 @@ public record Night(
         campaigns = List.copyOf(campaigns);
         signatures = List.copyOf(signatures);
         warnings = List.copyOf(warnings);
+    }
+
+    public boolean hasEnded() {
+        return !endedAt.isEmpty();
     }
 
     /// The result of a campaign.
@@ -129,6 +137,7 @@ public record Night(
     /// @param undecided the first few runs that got no verdict
     /// @param notes what its searches say about their coverage
     /// @param medians of the figures of its recorded runs, under their names in `summary.json`
+    /// @param skipped the files or commands that it had to test, but that did not fit into the budget
     public record Tested(
             List<String> commands,
             long repeated,
@@ -136,15 +145,19 @@ public record Night(
             List<String> searches,
             List<Undecided> undecided,
             List<String> notes,
-            Map<String, Double> medians) {
+            Map<String, Double> medians,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> skipped) {
         public static final Tested UNKNOWN =
-                new Tested(List.of(), 0, List.of(), List.of(), List.of(), List.of(), Map.of());
+                new Tested(
+                        List.of(), 0, List.of(), List.of(), List.of(), List.of(), Map.of(),
+                        List.of());
 
         public Tested {
             commands = List.copyOf(commands);
             records = List.copyOf(records);
             searches = List.copyOf(searches);
             undecided = List.copyOf(undecided);
+            skipped = List.copyOf(skipped);
             notes = List.copyOf(notes);
             medians = Collections.unmodifiableMap(new LinkedHashMap<>(medians));
         }
@@ -241,22 +254,22 @@ public record Night(
         return results.resolve("nights").resolve(night);
     }
 
-    /// Empty if the night has not ended.
+    /// Empty if there is no such night.
     public static Optional<Night> read(Path results, String night) {
         return StoredJson.find(folder(results, night).resolve(FILE), Night.class);
     }
 
-    /// The nights that have ended, from the first to the last.
+    /// All nights, from the first to the last.
     public static List<Night> all(Path results) {
         return latest(results, Integer.MAX_VALUE);
     }
 
-    /// The last nights that have ended, from the first to the last.
+    /// The last nights, from the first to the last.
     public static List<Night> latest(Path results, int count) {
         return newestFirst(results).limit(count).toList().reversed();
     }
 
-    /// The nights that have ended. Each is read only when the stream reaches it.
+    /// All nights. Each is read only when the stream reaches it.
     public static Stream<Night> newestFirst(Path results) {
         Path nights = results.resolve("nights");
         try {

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A night that has not ended, `results/nights/NIGHT/progress.json`. The file is replaced as a whole every few seconds, so an
 /// interrupted night goes on from there: runs after the last replacement are repeated, and no run counts twice.
@@ -17,6 +18,7 @@ import java.util.Optional;
 /// @param before the memory before this night
 /// @param done the number of finished runs of each campaign, in the order of its runs
 /// @param repetitions for each id whose seed or plan was repeated, whether that has passed
+/// @param pending the bugs of runs that `done` does not count yet. They stay even if those runs do not show them again
 public record Progress(
         String input,
         Signatures before,
@@ -24,14 +26,25 @@ public record Progress(
         Map<String, Long> done,
         List<String> ended,
         List<Sightings> found,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Boolean> repetitions) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Boolean> repetitions,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Sightings> pending) {
 
     public Progress {
         done = Collections.unmodifiableMap(new LinkedHashMap<>(done));
         ended = List.copyOf(ended);
         found = List.copyOf(found);
+        pending = List.copyOf(pending);
 
         repetitions = Collections.unmodifiableMap(new LinkedHashMap<>(repetitions));
+    }
+
+    public Progress withPending(List<Sightings> bugs) {
+        return new Progress(input, before, night, done, ended, found, repetitions, bugs);
+    }
+
+    /// All bugs of the night so far.
+    public List<Sightings> bugs() {
+        return Stream.concat(found.stream(), pending.stream()).toList();
     }
 
     /// Empty if the night never began.

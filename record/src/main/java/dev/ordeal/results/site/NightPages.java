@@ -69,7 +69,7 @@ record NightPages(Path results) {
         return List.copyOf(nights.keySet());
     }
 
-    /// The nights that have ended, each with the time of its file.
+    /// The nights, each with the time of its file.
     private NavigableMap<String, Long> readableNights(
             Map<String, Source> cached, List<String> notes) throws IOException {
         Path directory = results.resolve("nights");

@@ -15,11 +15,13 @@ function listing(top, files) {
   // ---------------------------------------------------------------- nights
   const OUTCOMES = {
     valid: ["✓", "no violation"], new: ["✕", "new or returned bug"], failing: ["●", "job failed without a new bug"], known: ["○", "known bug"], undecided: ["?", "undecided"], failed: ["!", "failed to run"],
+    unfinished: ["…", "unfinished"],
   };
   /** A night with known bugs may have exit code 0, but is not valid. */
   function outcomeOf(night) {
     const has = (state) => night.signatures.some((seen) => seen.state === state);
     if (has("NEW") || has("BACK")) return "new";
+    if (!night.endedAt) return "unfinished";
     if (night.exitCode === 0) return has("KNOWN") || sum(night, "violated") ? "known" : "valid";
     return night.exitCode === 1 ? "failing" : night.exitCode === 2 ? "undecided" : "failed";
   }
@@ -31,6 +33,7 @@ function listing(top, files) {
       const [since, ...others] = new Set(fresh.map((seen) => seen.details?.since.revision));
       return plural(fresh.length, "new bug") + (since && !others.length ? ", seen since revision " + revision(since) : "");
     }
+    if (outcome === "unfinished") return "Unfinished: no new bug so far";
     if (outcome === "undecided") return "Undecided: no new bug was found, but not everything was tested";
     if (outcome === "failed") return "No new bug was found, but the night could not run all its tests";
     // A campaign may fail the job without a bug id, as a board that misses a bug does.
@@ -46,7 +49,7 @@ function listing(top, files) {
       el("p", { class: "state" }, OUTCOMES[outcome][0] + " ", name, el("span", { class: "system" }, night.suite + (night.revision ? " at revision " + revision(night.revision) : ""))),
       el("h1", {}, headline(night)),
       el("p", { class: "summary" }, plural(runs, "run") + (runs ? ": " + verdicts((verdict) => sum(night, verdict)) : "") + ". "
-        + (night.exitCode ? `The job failed with exit code ${night.exitCode}.` : "The job passed.")));
+        + (!night.endedAt ? "The night is unfinished: it is still running, or was stopped." : night.exitCode ? `The job failed with exit code ${night.exitCode}.` : "The job passed.")));
   }
 
   // ---------------------------------------------------------------- bugs

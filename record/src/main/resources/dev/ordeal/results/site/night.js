@@ -39,6 +39,7 @@
     const sentences = [
       unexplained > 0 && plural(unexplained, undecided.length ? "more run" : "run") + " got no verdict",
       idleFaults.length && "these faults never took effect: " + idleFaults.join(", "),
+      campaign.tested.skipped.length && plural(campaign.tested.skipped.length, "test") + " did not fit into the budget",
       !campaign.runs && "it made no run",
       campaign.coverage[DOUBTS] && !undecided.length && plural(campaign.coverage[DOUBTS], "result") + " may hide a violation",
     ].filter(Boolean);
@@ -85,7 +86,7 @@
   }
 
   // Known bugs come after the night's tests if there is news, so that the first screen has room for both.
-  const hasNews = ["new", "undecided", "failed"].includes(list.outcomeOf(night));
+  const hasNews = ["new", "undecided", "failed", "unfinished"].includes(list.outcomeOf(night));
   showBugs("new", "New");
   showBugs("back", "Back");
   if (!hasNews) showBugs("known", "Still open");

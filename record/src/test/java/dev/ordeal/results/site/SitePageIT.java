@@ -187,7 +187,8 @@ final class SitePageIT {
                         List.of(),
                         List.of(new Night.Undecided("no answers for 36 s", "ordeal run --seed 5")),
                         List.of(),
-                        Map.of());
+                        Map.of(),
+                        List.of());
         new Night(
                         "2026-03-02",
                         markup,

@@ -79,7 +79,7 @@ public final class Retest {
     }
 
     /// It stops after the default budget only once the tries suffice for a verdict, so that a slow system gets one too.
-    Retest(Path results, Cancellation cancellation, Duration defaultBudget) {
+    public Retest(Path results, Cancellation cancellation, Duration defaultBudget) {
         budget = defaultBudget;
         this.results = results;
         this.cancellation = cancellation;

@@ -12,7 +12,7 @@ public final class Cancellation {
     private volatile boolean isCancelled;
 
     /// Once it is closed, its action no longer runs.
-    interface Registration extends AutoCloseable {
+    public interface Registration extends AutoCloseable {
         @Override
         void close();
     }
@@ -48,7 +48,7 @@ public final class Cancellation {
     }
 
     /// Runs the action at once if this is already cancelled. The action must not block.
-    synchronized Registration onCancel(Runnable action) {
+    public synchronized Registration onCancel(Runnable action) {
         actions.add(action);
         if (isCancelled) {
             action.run();

@@ -21,7 +21,10 @@ record Absences(List<Night> earlier, Night tonight) {
     /// Whether the night tested for the violation at all.
     boolean tested(Sightings missed) {
         return campaign(tonight, missed)
-                .filter(campaign -> decided(campaign) > 0 && !campaign.hasDoubts())
+                .filter(campaign ->
+                        decided(campaign) > 0
+                                && !campaign.hasDoubts()
+                                && campaign.tested().skipped().isEmpty())
                 .isPresent();
     }
 

@@ -25,7 +25,7 @@ final class BoardSearch {
         BugSearch board = turn.campaign().search(results, out);
         List<String> bugs = board.bugs();
         long wanted = Math.min(bugs.size(), turn.campaign().maxRuns());
-        while (turn.finishedRuns() < wanted && turn.secondsLeft() > 0) {
+        while (turn.finishedRuns() < wanted && turn.secondsLeft() > 0 && !turn.isStopped()) {
             String bug = bugs.get((int) turn.finishedRuns());
             double seconds = Math.max(1, turn.secondsLeft() / (wanted - turn.finishedRuns()));
             ExitCode result = board.search(bug, Duration.ofMillis((long) (seconds * 1e3)));

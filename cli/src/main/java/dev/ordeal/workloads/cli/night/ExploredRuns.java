@@ -8,6 +8,7 @@ import dev.ordeal.results.night.Signature;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.cli.run.ExploreCommand;
+import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.guided.Exploration;
 import dev.ordeal.workloads.search.guided.Journal;
@@ -17,6 +18,7 @@ import dev.ordeal.workloads.search.guided.Space;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.triage.BugId;
 import dev.ordeal.workloads.triage.Confirmed;
 import dev.ordeal.workloads.triage.Triaged;
 import java.io.PrintWriter;
@@ -40,8 +42,13 @@ record ExploredRuns(
             replayEarlier(turn, Campaign.explore(combinations.getFirst()));
         }
         // The ledger counts searches, so an interrupted night begins one again.
-        while (turn.finishedRuns() < combinations.size()) {
+        while (turn.finishedRuns() < combinations.size() && !turn.isStopped()) {
             List<String> arguments = combinations.get((int) turn.finishedRuns());
+            if (turn.deadline().isCancelled()) {
+                turn.tested().addSkipped("explore " + String.join(" ", arguments));
+                turn.finishRun();
+                continue;
+            }
             double seconds =
                     Math.max(1, turn.secondsLeft() / (combinations.size() - turn.finishedRuns()));
             try {
@@ -56,6 +63,7 @@ record ExploredRuns(
                         "explore %s failed: %s"
                                 .formatted(String.join(" ", arguments), Failure.inOneLine(e)));
             }
+            violations.dismissSuspects();
             turn.finishRun();
         }
     }
@@ -92,6 +100,16 @@ record ExploredRuns(
                     }
 
                     @Override
+                    public void suspected(Scenario plan, List<BugId> bugs, String sentence) {
+                        bugs.forEach(bug -> violations.suspect(turn, bug, plan, sentence, null));
+                    }
+
+                    @Override
+                    public void tried(Exploration.Progress progress) {
+                        violations.dismissSuspects();
+                    }
+
+                    @Override
                     public void found(Confirmed finding) {
                         add(finding);
                     }
@@ -108,6 +126,7 @@ record ExploredRuns(
                     }
 
                     private void add(Triaged found) {
+                        violations.dismissSuspects();
                         violations.add(
                                 turn.campaign(),
                                 found.signature(),
@@ -115,8 +134,9 @@ record ExploredRuns(
                                 typed,
                                 List.of());
                         violations.addRun(found.signature(), found.violation(), typed, null);
-                        triage.keepIfSmaller(found.signature(), found);
+                        triage.keepIfSmaller(turn, found.signature(), found);
                         triage.keepWorstSymptom(turn, found.signature(), found.violation(), null);
+                        turn.saveBugs();
                     }
                 };
         LinuxCluster.requireMachine();
@@ -129,9 +149,13 @@ record ExploredRuns(
         try (Journal journal = Journal.begin(directory, space.base(), shard, corpus)) {
             Exploration exploration =
                     new Exploration(space, journal, results, violations.known(), listener);
-            summary =
-                    exploration.run(
-                            new Threads(), budget, command.shrinking(space, budget), mostTries);
+            Cancellation.Registration interrupt =
+                    turn.triageDeadline().onCancel(exploration::interrupt);
+            try (interrupt) {
+                summary =
+                        exploration.run(
+                                new Threads(), budget, command.shrinking(space, budget), mostTries);
+            }
             exploration.saveCorpus(corpus);
         }
         if (!shard.equals(Shard.WHOLE)) {

@@ -22,7 +22,8 @@ final class Memory {
     private final Map<String, BugGroups.News> news = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
 
-    Memory(Progress progress, Absences absences, Suite suite) {
+    /// @param hasEnded false for an unfinished night, which adds its bugs but declares none gone
+    Memory(Progress progress, Absences absences, Suite suite, boolean hasEnded) {
 
         this.absences = absences;
         this.suite = suite;
@@ -32,7 +33,10 @@ final class Memory {
                 .forEach((id, passed) ->
                         bugs.computeIfPresent(
                                 id, (same, bug) -> bug.with(bug.trail().repeated(night, passed))));
-        progress.found().forEach(this::addFound);
+        progress.bugs().forEach(this::addFound);
+        if (!hasEnded) {
+            return;
+        }
         for (Sightings bug : List.copyOf(bugs.values())) {
             if (!bug.count().gone() && !news.containsKey(bug.signature().id())) {
                 addMissed(bug);

@@ -5,13 +5,14 @@ import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signatures;
+import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.report.JUnitReport;
 import dev.ordeal.results.site.NightSummary;
 import dev.ordeal.workloads.cli.terminal.JobSummary;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Reports a night that has ended: on the terminal, in Markdown, as JUnit XML, and to GitHub Actions.
+/// Reports a night: on the terminal, in Markdown, as JUnit XML, and to GitHub Actions.
 ///
 /// @param signatures the memory after this night
 /// @param folder of the night
@@ -27,12 +28,22 @@ record NightReport(Night night, Signatures signatures, Path folder) {
     /// GitHub shows at most ten annotations of a kind for each step.
     private static final int MAX_ANNOTATIONS = 10;
 
-    void write(PrintWriter out) throws IOException {
-        Path summary =
-                Files.writeString(
-                        folder.resolve("summary.md"),
-                        Secrets.KNOWN.masked(NightSummary.markdown(night, signatures)));
-        Files.writeString(folder.resolve("junit.xml"), junit());
+    void writeFiles() {
+        try {
+            Folders.replaceFile(
+                    summary(), Secrets.KNOWN.masked(NightSummary.markdown(night, signatures)));
+            Folders.replaceFile(folder.resolve("junit.xml"), junit());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Path summary() {
+        return folder.resolve("summary.md");
+    }
+
+    /// Call it once, when the night has ended or was stopped.
+    void print(PrintWriter out) throws IOException {
         JobSummary.append(NightSummary.forJob(night, signatures, JobSummary.artifactUrl()));
         if ("true".equals(System.getenv("GITHUB_ACTIONS"))) {
             night.groups().stream()
@@ -53,7 +64,7 @@ record NightReport(Night night, Signatures signatures, Path folder) {
         }
         night.warnings().forEach(warning -> out.println("warning: " + warning));
         out.println("page: " + folder.resolve("index.html"));
-        out.println("summary: " + summary);
+        out.println("summary: " + summary());
         out.println(night.sentence());
     }
 
@@ -100,6 +111,12 @@ record NightReport(Night night, Signatures signatures, Path folder) {
             String kind = tested ? "" : "error";
             String problem = tested ? "" : "nothing was tested";
             cases.add(new JUnitReport.Case("something is tested", kind, problem, warnings));
+            campaign.tested()
+                    .skipped()
+                    .forEach(work ->
+                            cases.add(
+                                    new JUnitReport.Case(
+                                            work, "skipped", "the budget was too short", "")));
             for (Seen seen : night.signatures()) {
                 Sightings all = signatures.find(seen.id()).orElseThrow();
                 if (all.campaign().equals(campaign.name())) {
@@ -108,6 +125,18 @@ record NightReport(Night night, Signatures signatures, Path folder) {
             }
             String name = night.suite() + "." + campaign.name();
             suites.add(JUnitReport.suite(name, campaign.seconds(), cases));
+        }
+        if (!night.hasEnded()) {
+            suites.add(
+                    JUnitReport.suite(
+                            night.suite(),
+                            0,
+                            List.of(
+                                    new JUnitReport.Case(
+                                            "the night is finished",
+                                            "error",
+                                            night.sentence(),
+                                            ""))));
         }
         return JUnitReport.suites(suites);
     }

@@ -6,15 +6,25 @@ import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.workloads.campaign.Shard;
+import dev.ordeal.workloads.execute.Cancellation;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 
 /// Gives each campaign of a night its [Turn]. The runs of each have a fixed order, of fresh seeds and of the plans and seeds that failed in
-/// earlier nights. So the number of finished runs in the [Ledger] says where an interrupted night goes on. Use an instance once, in one thread.
+/// earlier nights. So the number of finished runs in the [Ledger] says where an interrupted night goes on. Use an instance once.
 final class NightRun {
+    /// How long a stopped night waits for its current run. CI systems kill a job about ten seconds after SIGTERM.
+    private static final Duration STOPPING = Duration.ofSeconds(5);
+
+    private final Cancellation stop = new Cancellation();
     private final Suite suite;
     private final PrintWriter out;
     private final String night;
@@ -25,23 +35,64 @@ final class NightRun {
     private final NightTriage triage;
     private final BoardSearch boards;
 
-    NightRun(Suite suite, Path results, PrintWriter out, Progress begun, Shard shard) {
+    /// @param publisher shows the unfinished night
+    NightRun(
+            Suite suite,
+            Path results,
+            PrintWriter out,
+            Progress begun,
+            Shard shard,
+            Consumer<Progress> publisher) {
         this.suite = suite;
         this.out = out;
         this.shard = shard;
         this.night = begun.night().night();
         this.violations = new Violations(begun, suite.known().keySet(), results, out);
-        this.ledger = new Ledger(begun, violations, results);
+        this.ledger = new Ledger(begun, violations, results, stop, publisher);
         this.results = results;
         this.triage = new NightTriage(violations, results, out);
         this.boards = new BoardSearch(violations, results, out);
     }
 
+    /// Makes [#run] return within seconds. Any thread may call it.
+    void stop() {
+        stop.cancel();
+    }
+
+    /// Runs the campaigns on another thread, because some of their steps cannot be cancelled.
     Progress run() throws IOException, InterruptedException {
+        FutureTask<Progress> campaigns = new FutureTask<>(this::runCampaigns);
+        Cancellation givingUp = new Cancellation();
+        givingUp.onCancel(() -> campaigns.cancel(false));
+        stop.onCancel(() -> givingUp.cancelAfter(STOPPING));
+        Thread.ofPlatform().name("night").start(campaigns);
+        try {
+            return campaigns.get();
+        } catch (CancellationException abandoned) {
+            return ledger.close();
+        } catch (ExecutionException e) {
+            if (stop.isCancelled()) {
+                return ledger.close();
+            }
+            switch (e.getCause()) {
+                case IOException failure -> throw failure;
+                case RuntimeException failure -> throw failure;
+                case Error failure -> throw failure;
+                case null, default -> throw new IllegalStateException(e);
+            }
+        } finally {
+            stop();
+        }
+    }
+
+    private Progress runCampaigns() throws IOException, InterruptedException {
         for (Campaign campaign : suite.campaigns()) {
             if (!ledger.hasEnded(campaign)) {
                 Night.Campaign counts = carryOut(campaign);
                 ledger.end(counts);
+                if (stop.isCancelled()) {
+                    return ledger.close();
+                }
                 print(counts);
             }
         }
@@ -59,11 +110,22 @@ final class NightRun {
                                         || violations.earlierPlanOf(bug).isEmpty())
                         .toList();
         SeedOrder seeds = SeedOrder.of(withSeeds, Nights.firstSeed(night, shard));
-        Turn turn = new Turn(campaign, ledger, seeds, budgetSeconds(campaign));
+        Turn turn =
+                new Turn(
+                        campaign,
+                        ledger,
+                        seeds,
+                        Share.of(campaign, suite, ledger.secondsOfEnded()),
+                        stop);
+        ledger.begin(turn.counts());
         List<String> ofEarlierTurns = violations.records();
         switch (campaign.kind()) {
             case SIM -> new SimulatedRuns(violations, triage).search(turn);
-            case PLANS -> new StoredPlans(violations, triage, results, out).search(turn);
+            case PLANS ->
+                    new StoredPlans(violations, triage, results, out)
+                            .search(
+                                    turn,
+                                    new Nights(results).lastSkipped(suite.name(), campaign.name()));
             case RUN -> new RecordedRuns(turn, triage, violations, results, out).search();
             case EXPLORE ->
                     new ExploredRuns(violations, triage, results, night, shard, out).search(turn);
@@ -75,29 +137,17 @@ final class NightRun {
         return turn.counts();
     }
 
-    /// Its part of the time that the ended campaigns have left.
-    private double budgetSeconds(Campaign campaign) {
-        double secondsLeft = suite.budget().toMillis() / 1e3;
-        int openWeights = 0;
-        for (Campaign each : suite.campaigns()) {
-            if (ledger.hasEnded(each)) {
-                secondsLeft -= ledger.counts(each).orElseThrow().seconds();
-            } else {
-                openWeights += each.weight();
-            }
-        }
-        return Math.max(0, secondsLeft * campaign.weight() / openWeights);
-    }
-
     private void print(Night.Campaign counts) {
+        int skipped = counts.tested().skipped().size();
         out.printf(
                 Locale.ROOT,
-                "%s: %s, %,d violated, %,d undecided, %,d failed, %.0f s%n",
+                "%s: %s, %,d violated, %,d undecided, %,d failed, %s%.0f s%n",
                 counts.name(),
                 Plural.of(counts.runs(), "run"),
                 counts.violated(),
                 counts.undecided(),
                 counts.failed(),
+                skipped == 0 ? "" : skipped + " skipped, ",
                 counts.seconds());
     }
 }

@@ -3,9 +3,9 @@ package dev.ordeal.workloads.cli.night;
 import dev.ordeal.checker.FaultCounts;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
-import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -24,12 +24,12 @@ import dev.ordeal.workloads.triage.Violation;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Triages the violated runs of a night, and keeps the smallest plan of each bug.
@@ -104,12 +104,16 @@ final class NightTriage {
             throws InterruptedException {
         Scenario plan = violation.plan();
         boolean isDeterministic = Executor.of(plan).isDeterministic();
+        if (isDeterministic) {
+            violations.suspect(turn, violation.bug(), plan, violation.sentence(), recorded);
+        }
         Optional<Triaged> triaged =
                 isDeterministic
                         ? triage(turn, plan)
                                 .knowing(violations.known()::match)
                                 .run(plan, violation.bug())
                         : Optional.empty();
+        violations.dismissSuspects();
         if (triaged.orElse(null) instanceof Triaged.Known similar) {
             similar.doubt().ifPresent(why -> turn.doubt(command + ": " + why));
         }
@@ -127,9 +131,11 @@ final class NightTriage {
                 List.of(plan.spec().seed()));
         violations.addRun(signature, violation, command, recorded);
         if (triaged.isPresent()) {
-            keepIfSmaller(signature, triaged.get());
+            keepIfSmaller(turn, signature, triaged.get());
         } else if (violations.planOf(signature).isEmpty()) {
-            violations.keep(signature, plan, repeats(violation), recorded);
+            violations.keep(signature, plan, "not repeated", recorded);
+            turn.saveBugs();
+            violations.keep(signature, plan, repeats(turn, violation), recorded);
         }
         keepWorstSymptom(turn, signature, violation, recorded);
         return known.isPresent() ? Novelty.KNOWN : Novelty.NEW;
@@ -153,6 +159,7 @@ final class NightTriage {
         Scenario plan = violation.plan();
         Violation whole = new Violation(worst, plan, violation.judgement());
         if (Executor.of(plan).isDeterministic()) {
+            turn.saveBugs();
             Triage triage = triage(turn, plan);
             triage.confirm(
                             triage.shrinkIfPossible(plan, worst)
@@ -171,7 +178,11 @@ final class NightTriage {
 
     /// Runs the plan of a bug of an earlier night. So small a plan often tests too little, which does not count against the night.
     void replay(Turn turn, Sightings remembered, Scenario plan) throws InterruptedException {
-        Try done = Try.of(plan, Executor.of(plan));
+        Try done = Try.of(plan, Executor.of(plan, turn.triageDeadline()));
+        if (done.wasCancelled() && done.result() != ExitCode.VIOLATED) {
+            turn.tested().addSkipped(remembered.smallest().command());
+            return;
+        }
         Judgement judgement = done.outcome().judgement();
         String command = remembered.smallest().command();
         Outcome.Cut cut = done.outcome().cut();
@@ -197,13 +208,14 @@ final class NightTriage {
         violations.addRun(signature, again, command, null);
         keepWorstSymptom(turn, signature, again, null);
         report(turn, plan, judgement, bug.othersIn(plan, judgement), null, command);
-        new Triage(results, new Cancellation())
+        new Triage(results, turn.triageDeadline())
                 .shrinking(
                         RUNS_FOR_KNOWN,
                         Duration.ofSeconds(Math.max(0, (long) turn.secondsLeft() / 20)))
                 .shrinkIfPossible(plan, bug)
                 .ifPresent(shrunk ->
-                        keepIfSmaller(signature, new Triaged.Known(shrunk.violation(), signature)));
+                        keepIfSmaller(
+                                turn, signature, new Triaged.Known(shrunk.violation(), signature)));
     }
 
     /// Whether a fault of the plan struck, and the check of the bug decided. The earliest releases stored other names for their checks.
@@ -214,7 +226,7 @@ final class NightTriage {
     }
 
     /// Stores the plan of a finding, unless its bug already has one that is as small. The story belongs to the plan, so it needs a record.
-    void keepIfSmaller(Signature signature, Triaged found) {
+    void keepIfSmaller(Turn turn, Signature signature, Triaged found) {
         Violation violation = found.violation();
         violations.addRecord(
                 signature, violation.plan(), found instanceof Confirmed run ? run.judged() : null);
@@ -230,20 +242,20 @@ final class NightTriage {
         Optional<Confirmed> recorded =
                 found instanceof Confirmed confirmed
                         ? Optional.of(confirmed)
-                        : new Triage(results, new Cancellation()).confirm(violation);
+                        : new Triage(results, turn.triageDeadline()).confirm(violation);
         boolean isVirtual = violation.plan().spec().cluster().isVirtual();
         recorded.ifPresent(run ->
                 violations.keep(
                         signature,
                         violation.plan(),
-                        isVirtual ? "violated again in a new process" : repeats(violation),
+                        isVirtual ? "violated again in a new process" : repeats(turn, violation),
                         run.judged()));
     }
 
     private Triage triage(Turn turn, Scenario plan) {
         int runs = plan.spec().cluster() == ClusterKind.SIM ? SIMULATED_RUNS : VIRTUAL_RUNS;
         Duration cap = Duration.ofSeconds(Math.clamp((long) turn.secondsLeft() / 2, 20, 120));
-        return new Triage(results, new Cancellation())
+        return new Triage(results, turn.triageDeadline())
                 .shrinking(runs, cap)
                 .watchedBy(
                         new Triage.Listener() {
@@ -254,19 +266,28 @@ final class NightTriage {
                         });
     }
 
-    /// Runs the plan again, and says how often it showed the bug.
-    private static String repeats(Violation violation) {
-        List<Try> tries =
-                Stream.generate(() -> Try.of(violation.plan(), Executor.of(violation.plan())))
-                        .limit(REPETITIONS)
-                        .toList();
+    /// Runs the plan again as far as the time allows, and says how often it showed the bug.
+    private static String repeats(Turn turn, Violation violation) {
+        Scenario plan = violation.plan();
+        boolean isRealTime = plan.spec().cluster().isRealTime();
+        Executor executor = Executor.of(plan, isRealTime ? turn.deadline() : turn.triageDeadline());
+        List<Try> tries = new ArrayList<>();
+        while (tries.size() < REPETITIONS && (!isRealTime || turn.hasTimeFor(plan.spec().time()))) {
+            tries.add(Try.of(plan, executor));
+        }
+        tries.removeIf(done -> done.wasCancelled() && done.result() != ExitCode.VIOLATED);
+        if (tries.isEmpty()) {
+            return "not repeated, for lack of time";
+        }
         long violated =
                 tries.stream()
                         .filter(done -> violation.bug().isIn(done.outcome().judgement()))
                         .count();
         long failed = tries.stream().filter(done -> done.result() == ExitCode.FAILED).count();
-        return "violated in %s of %s repetitions".formatted(violated, REPETITIONS)
+        return "violated in %s of %s".formatted(violated, Plural.of(tries.size(), "repetition"))
                 + (failed == 0 ? "" : ", of which %s failed".formatted(failed))
-                + (violated + failed == REPETITIONS ? "" : ", so it depends on more than the plan");
+                + (violated + failed == tries.size()
+                        ? ""
+                        : ", so it depends on more than the plan");
     }
 }

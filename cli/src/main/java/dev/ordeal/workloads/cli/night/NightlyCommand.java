@@ -6,12 +6,12 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Progress;
-import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.systems.fetch.Commands;
 import dev.ordeal.workloads.campaign.ShardedCampaign;
 import dev.ordeal.workloads.cli.check.Rejudging;
 import dev.ordeal.workloads.cli.run.MergedShards;
+import dev.ordeal.workloads.cli.terminal.Interrupt;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.PluginsOption;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
@@ -134,14 +134,16 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
                 return judged.exitCode().number();
             }
             String text = Files.readString(file);
-            Night night = carryOut(suite, text, judged);
+            NightReport report = carryOut(suite, text, judged);
+            Night night = report.night();
             writeShard(night, text);
-            new NightReport(night, Signatures.read(folder), Night.folder(folder, night.night()))
-                    .write(out());
-            ResultsSite site = new ResultsSite(folder);
-            site.delete(site.beyond(suite.keep()));
-            if (suite.keep().perBug() > 0) {
-                deleteJournalsOf(night);
+            report.print(out());
+            if (night.hasEnded()) {
+                ResultsSite site = new ResultsSite(folder);
+                site.delete(site.beyond(suite.keep()));
+                if (suite.keep().perBug() > 0) {
+                    deleteJournalsOf(night);
+                }
             }
             return judged.differences().isEmpty() ? night.exitCode() : judged.exitCode().number();
         }
@@ -195,7 +197,7 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
         return shard.of(budget == null ? suite : suite.within(budget), Suite::partOf);
     }
 
-    private Night carryOut(Suite suite, String text, Rejudging judged)
+    private NightReport carryOut(Suite suite, String text, Rejudging judged)
             throws IOException, InterruptedException {
         Nights nights = new Nights(results.folder());
         LocalDate day = date == null ? LocalDate.now(ZoneId.systemDefault()) : date;
@@ -209,10 +211,23 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
         String name = begun.night().night();
         long done = begun.done().values().stream().mapToLong(Long::longValue).sum();
         String goesOn = " was interrupted, and resumes after " + Plural.of(done, "run");
-        out().println("night " + name + (begun.done().isEmpty() ? "" : goesOn));
-        NightRun run = new NightRun(suite, results.folder(), out(), begun, shard.orWhole());
         List<String> notes = judged.differences().stream().map(Object::toString).toList();
-        return nights.end(run.run(), suite, notes);
+        NightRun run =
+                new NightRun(
+                        suite,
+                        results.folder(),
+                        out(),
+                        begun,
+                        shard.orWhole(),
+                        progress -> nights.publishUnfinished(progress, suite, notes));
+        try (Interrupt interrupt =
+                Interrupt.stopping(" the night; the same command resumes it", run::stop, err())) {
+            out().println("night " + name + (begun.done().isEmpty() ? "" : goesOn));
+            Progress progress = run.run();
+            return interrupt.happened()
+                    ? nights.publishUnfinished(progress, suite, notes)
+                    : nights.end(progress, suite, notes);
+        }
     }
 
     private static String commit() {

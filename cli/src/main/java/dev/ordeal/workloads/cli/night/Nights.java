@@ -1,18 +1,13 @@
 package dev.ordeal.workloads.cli.night;
 
-import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Campaign;
 import dev.ordeal.results.night.Night.Seen;
-import dev.ordeal.results.night.Night.State;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.workloads.campaign.Shard;
-import dev.ordeal.workloads.cli.night.Campaign.Kind;
-import dev.ordeal.workloads.search.Tally;
-import dev.ordeal.workloads.search.Tally.Conclusion;
-import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,16 +16,15 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 record Nights(Path results) {
     /// The number of seeds of a date. The first digits of a seed are the date, so that no night repeats those of another one.
@@ -47,13 +41,18 @@ record Nights(Path results) {
 
     /// The last night of this date or the day before if it was interrupted, otherwise a new one.
     Progress begin(String suite, String input, String revision, LocalDate date) {
+        Signatures memory = Signatures.read(results);
         for (LocalDate day : List.of(date, date.minusDays(1))) {
             String last = name(day, count(day));
             Optional<Progress> interrupted =
                     Progress.read(results, last)
                             .filter(it -> it.input().equals(input))
-                            .filter(it -> it.night().revision().equals(revision));
-            if (interrupted.isPresent() && Night.read(results, last).isEmpty()) {
+                            .filter(it -> it.night().revision().equals(revision))
+                            // Resuming would forget what another night has found since.
+                            .filter(it ->
+                                    List.of(last, it.before().night()).contains(memory.night()));
+            if (interrupted.isPresent()
+                    && Night.read(results, last).filter(Night::hasEnded).isEmpty()) {
                 return interrupted.get();
             }
         }
@@ -63,9 +62,10 @@ record Nights(Path results) {
         List<Seen> seen = List.of();
         Night night =
                 new Night(name, suite, revision, now, "", 0, state, List.of(), seen, List.of());
-        Signatures memory = Signatures.read(results);
+
         Progress begun =
-                new Progress(input, memory, night, Map.of(), List.of(), List.of(), Map.of());
+                new Progress(
+                        input, memory, night, Map.of(), List.of(), List.of(), Map.of(), List.of());
         begun.write(results);
         return begun;
     }
@@ -98,36 +98,69 @@ record Nights(Path results) {
         return day * SEEDS + shard.part(SEEDS, "seeds").from() + earlier * SEEDS_OF_A_NIGHT + 1;
     }
 
-    /// Writes the memory and the summary. A night that is interrupted here ends again with the same result.
-    Night end(Progress progress, Suite suite, List<String> notes) throws IOException {
+    /// What a campaign skipped in the last night that finished the suite.
+    List<String> lastSkipped(String suite, String campaign) {
+        return Night.newestFirst(results)
+                .filter(night -> night.hasEnded() && night.suite().equals(suite))
+                .limit(1)
+                .flatMap(night -> night.campaigns().stream())
+                .filter(counts -> counts.name().equals(campaign))
+                .flatMap(counts -> counts.tested().skipped().stream())
+                .toList();
+    }
+
+    /// Writes the memory, the summaries and the pages of a night that may be killed at any moment.
+    NightReport publishUnfinished(Progress progress, Suite suite, List<String> notes) {
+        NightReport report = write(progress, suite, notes, false);
+        new ResultsSite(results).refresh(Set.of());
+        return report;
+    }
+
+    /// Writes the memory and the summaries. A night that is interrupted here ends again with the same result.
+    NightReport end(Progress progress, Suite suite, List<String> notes) throws IOException {
+        NightReport report = write(progress, suite, notes, true);
+        if (suite.keep().perBug() > 0) {
+            // It has a copy of the whole memory, and only an interrupted night needs it.
+            Folders.delete(Progress.file(results, progress.night().night()));
+        }
+        return report;
+    }
+
+    private NightReport write(
+            Progress progress, Suite suite, List<String> notes, boolean hasEnded) {
         Night night = progress.night();
         List<Night> earlier = earlier(progress);
-        Memory memory = new Memory(progress, new Absences(earlier, night), suite);
+        Memory memory = new Memory(progress, new Absences(earlier, night), suite, hasEnded);
         List<Seen> seen = memory.seen();
-        Set<String> warnings = new LinkedHashSet<>(notes);
-        warnings.addAll(night.warnings());
-        warnings.addAll(memory.notes());
-        warnings.addAll(lessCoverage(night, earlier));
-        ExitCode exitCode = exitCode(night, seen, suite, warnings);
-        Night ended =
+        NightVerdict verdict = new NightVerdict(progress, seen, suite, hasEnded);
+        List<String> warnings =
+                Stream.of(
+                                notes,
+                                night.warnings(),
+                                memory.notes(),
+                                hasEnded ? lessCoverage(night, earlier) : List.<String>of(),
+                                verdict.warnings())
+                        .flatMap(List::stream)
+                        .distinct()
+                        .toList();
+        Night judged =
                 new Night(
                         night.night(),
                         night.suite(),
                         night.revision(),
                         night.startedAt(),
-                        now(),
-                        exitCode.number(),
-                        sentence(night, seen, exitCode),
+                        hasEnded ? now() : "",
+                        verdict.exitCode().number(),
+                        verdict.sentence(),
                         night.campaigns(),
                         seen,
-                        List.copyOf(warnings));
+                        warnings);
+        NightReport report =
+                new NightReport(judged, memory.signatures(), Night.folder(results, night.night()));
         memory.signatures().write(results);
-        ended.write(results);
-        if (suite.keep().perBug() > 0) {
-            // It has a copy of the whole memory, and only an interrupted night needs it.
-            Folders.delete(Progress.file(results, night.night()));
-        }
-        return ended;
+        report.writeFiles();
+        judged.write(results);
+        return report;
     }
 
     /// The last nights of the suite. They reach back to before the last sighting of each bug that may be gone
@@ -144,7 +177,7 @@ record Nights(Path results) {
                         .max()
                         .orElse(0);
         boolean isAnyBack =
-                progress.found().stream()
+                progress.bugs().stream()
                         .flatMap(bug -> progress.before().find(bug.signature().id()).stream())
                         .anyMatch(bug -> bug.count().gone());
         return Night.newestFirst(results)
@@ -154,105 +187,6 @@ record Nights(Path results) {
                 .limit(isAnyBack ? Long.MAX_VALUE : RECENT + missed)
                 .toList()
                 .reversed();
-    }
-
-    private static ExitCode exitCode(
-            Night night, List<Seen> seen, Suite suite, Set<String> warnings) {
-        List<ExitCode> codes = new ArrayList<>(List.of(ExitCode.VALID));
-        for (Campaign campaign : night.campaigns()) {
-            Conclusion conclusion = conclusion(campaign, suite);
-            codes.add(conclusion.exitCode());
-            warning(campaign, conclusion, suite)
-                    .ifPresent(warning -> warnings.add(campaign.name() + ": " + warning));
-            if (lacksFaults(campaign)) {
-                warnings.add(
-                        campaign.name()
-                                + ": faults that never took effect: "
-                                + String.join(", ", campaign.neverStruck()));
-            }
-        }
-        if (seen.stream().anyMatch(Seen::failsJob)) {
-            codes.add(ExitCode.VIOLATED);
-        }
-        seen.stream()
-                .filter(bug -> bug.state() == State.KNOWN && bug.failsJob())
-                .forEach(bug ->
-                        warnings.add(
-                                bug.id()
-                                        + " fails the job until it is fixed, or listed under known"));
-        return ExitCode.worst(codes);
-    }
-
-    /// Without its violations, which the memory of the nights judges.
-    private static Conclusion conclusion(Campaign campaign, Suite suite) {
-        int percent = suite.undecidedPercent();
-        // A search has weighed its undecided tries itself.
-        boolean isSearch = campaign.kind().equals(Kind.EXPLORE.key());
-        return new Tally()
-                .count(ExitCode.VALID, campaign.valid())
-                .count(ExitCode.VIOLATED, campaign.violated())
-                .count(ExitCode.UNDECIDED, campaign.undecided())
-                .count(ExitCode.FAILED, campaign.failed())
-                .note(Conclusion.DOUBT, campaign.hasDoubts() && percent < 100)
-                .note(Conclusion.NOT_EXERCISED, lacksFaults(campaign))
-                .conclusion(
-                        new Tally.Thresholds(
-                                1, 0, isSearch ? 100 : percent, OptionalInt.of(percent)));
-    }
-
-    /// The faults of a simulation are drawn, so nobody asked for them.
-    private static boolean lacksFaults(Campaign campaign) {
-        return campaign.kind().equals(Kind.RUN.key()) && !campaign.neverStruck().isEmpty();
-    }
-
-    /// A doubt got its warning when it arose.
-    private static Optional<String> warning(Campaign campaign, Conclusion conclusion, Suite suite) {
-        if (campaign.runs() == campaign.failed()) {
-            return Optional.of("nothing was tested");
-        }
-        if (conclusion == Conclusion.BROKEN) {
-            return Optional.of(
-                    String.format(
-                            Locale.ROOT,
-                            "%,d of %,d runs failed, because their environment is broken",
-                            campaign.failed(),
-                            campaign.runs()));
-        }
-        if (conclusion == Conclusion.TOO_FEW_DECIDED) {
-            return Optional.of(
-                    String.format(
-                            Locale.ROOT,
-                            "%,d of %,d runs are undecided; the suite allows %d %%",
-                            campaign.undecided(),
-                            campaign.runs(),
-                            suite.undecidedPercent()));
-        }
-        return Optional.empty();
-    }
-
-    private static String sentence(Night night, List<Seen> seen, ExitCode exitCode) {
-        List<String> violations = new ArrayList<>();
-        for (State state : State.values()) {
-            List<Seen> ids = seen.stream().filter(bug -> bug.state() == state).toList();
-            long groups = ids.stream().map(Seen::group).distinct().count();
-            if (groups > 0) {
-                violations.add(
-                        groups
-                                + " "
-                                + state.name().toLowerCase(Locale.ROOT)
-                                + (groups < ids.size() ? " (" + ids.size() + " related ids)" : ""));
-            }
-        }
-        long runs = night.campaigns().stream().mapToLong(Campaign::runs).sum();
-        String all = "violations: " + String.join(", ", violations);
-        return (violations.isEmpty() ? "no violation" : all)
-                + " in "
-                + Plural.of(runs, "run")
-                + switch (exitCode) {
-                    case UNDECIDED -> "; too little was tested";
-                    case FAILED -> "; the environment of a campaign is broken";
-                    case VALID, VIOLATED, BAD_ARGUMENTS -> "";
-                };
     }
 
     /// Warns about half the runs in the same time, and half the events in as many runs: so a slow machine causes one warning, not many.

@@ -2,14 +2,17 @@ package dev.ordeal.workloads.cli.night;
 
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.results.night.Sightings;
+import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.report.RunSummary;
 import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.cli.run.RunCommand;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Search;
@@ -17,27 +20,40 @@ import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
+import dev.ordeal.workloads.session.OldSystems;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.sim.Coverage;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Runs one campaign of `ordeal run`. It goes through the combinations of the options, and leaves out one that fails several times in a row.
 final class RecordedRuns {
+    /// Assumed until the first run has shown the real overhead.
+    private static final Duration USUAL_OVERHEAD = Duration.ofSeconds(25);
+
     private sealed interface Result {}
 
-    private record Judged(Scenario plan, JudgedRun run, String name, RunSummary summary)
+    private record Judged(Scenario plan, JudgedRun run, RunDirectory directory, String command)
             implements Result {}
 
     private record Failed(Scenario plan, String why) implements Result {}
 
-    private record Skipped() implements Result {}
+    private record LeftOut() implements Result {}
+
+    /// A run that was not started, or was cancelled without a violation, because the time was over.
+    private record OutOfTime() implements Result {}
 
     private final Turn turn;
     private final NightTriage triage;
@@ -47,6 +63,10 @@ final class RecordedRuns {
     private final PrintWriter out;
     private final List<List<String>> combinations;
     private final Map<List<String>, Integer> failuresInARow = new ConcurrentHashMap<>();
+    private final LoweredRates rates = new LoweredRates();
+
+    /// What the last run on real nodes took beyond its load, to start, heal and check. Such runs never overlap.
+    private Duration overhead = USUAL_OVERHEAD;
 
     RecordedRuns(
             Turn turn, NightTriage triage, Violations violations, Path results, PrintWriter out) {
@@ -65,20 +85,54 @@ final class RecordedRuns {
                         .map(arguments -> Campaign.run(arguments).spec().cluster())
                         .toList();
         try {
-            turn.search(clusters.getFirst(), turn.seeds().failed().isEmpty() ? 1 : 2)
+            turn.search(clusters.getFirst(), minRuns())
                     .on(
                             clusters.stream().allMatch(ClusterKind::isVirtual)
                                     ? Threads.sideBySide()
                                     : Threads.inTurn())
-                    .run(this::plan, this::run, this::finish);
+                    .run(index -> plan(turn.seeds().at(index)), this::run, this::finish);
         } catch (WrongArgument | InvalidSystemException e) {
             turn.count(ExitCode.FAILED);
             turn.doubt("a run could not be planned: " + Failure.inOneLine(e));
+            return;
+        }
+        noteWhatDidNotFit();
+    }
+
+    /// A fresh seed, and one that has failed before if there is any.
+    private long minRuns() {
+        return turn.seeds().failed().isEmpty() ? 1 : 2;
+    }
+
+    /// Each night begins with another combination, so it need not reach all of them.
+    private void noteWhatDidNotFit() {
+        for (long index = turn.finishedRuns(); index < minRuns(); index++) {
+            turn.tested().addSkipped(command(arguments(turn.seeds().at(index))));
+        }
+        if (turn.finishedRuns() > 0 && turn.hasRunsLeft()) {
+            Set<List<String>> untried = new LinkedHashSet<>(combinations);
+            LongStream.range(0, turn.finishedRuns())
+                    .forEach(index -> untried.remove(combination(turn.seeds().at(index))));
+            untried.forEach(combination ->
+                    turn.tested().addNote("did not fit tonight: " + command(combination)));
+            if (!untried.isEmpty()) {
+                turn.warn(
+                        "%s of its %s combinations did not fit tonight",
+                        untried.size(), combinations.size());
+            }
         }
     }
 
-    private Scenario plan(long index) {
-        RunCommand run = Campaign.run(arguments(turn.seeds().at(index)));
+    /// Whether a run on real nodes is likely to end in time. Only the required runs may use the night's reserve.
+    private boolean fits(Scenario plan) {
+        Duration expected = plan.spec().time().plus(overhead);
+        return turn.finishedRuns() < minRuns()
+                ? turn.hasTimeFor(expected)
+                : expected.toSeconds() <= turn.secondsLeft();
+    }
+
+    private Scenario plan(long seed) {
+        RunCommand run = Campaign.run(arguments(seed));
         return run.scenario(run.spec());
     }
 
@@ -100,7 +154,9 @@ final class RecordedRuns {
     }
 
     private List<String> arguments(long seed) {
-        return Stream.concat(combination(seed).stream(), Stream.of("--seed", Long.toString(seed)))
+        return Stream.concat(
+                        rates.applyTo(combination(seed)).stream(),
+                        Stream.of("--seed", Long.toString(seed)))
                 .toList();
     }
 
@@ -115,33 +171,96 @@ final class RecordedRuns {
     private Result run(Scenario plan, Executor executor) {
         long seed = plan.spec().seed();
         if (isBroken(combination(seed))) {
-            return new Skipped();
+            return new LeftOut();
         }
+        boolean isRealTime = plan.spec().cluster().isRealTime();
         try {
-            Session session =
-                    Session.begin(plan, results)
-                            .ofSearch()
-                            .repeatedBy(command(arguments(seed)))
-                            .adapting(LiveClusters::requireFaults);
-            JudgedRun judged = executor.record(session);
-            if (judged.exitCode() == 0) {
-                session.directory().deleteNodeData();
+            if ((isRealTime && !fits(plan)) || !preparesInTime(plan)) {
+                return new OutOfTime();
             }
-            return new Judged(
-                    plan,
-                    judged,
-                    session.directory().path().getFileName().toString(),
-                    RunSummary.read(session.directory()));
-        } catch (RuntimeException e) {
-            return new Failed(plan, Failure.inOneLine(e));
+            Judged judged = record(plan, executor);
+            if (isCut(judged)) {
+                return new OutOfTime();
+            }
+            return isRealTime ? repeatIfOverloaded(judged, executor) : judged;
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            return turn.deadline().isCancelled()
+                    ? new OutOfTime()
+                    : new Failed(plan, Failure.inOneLine(e));
         }
+    }
+
+    /// Builds the old version of an upgrade.
+    private boolean preparesInTime(Scenario plan) throws IOException, InterruptedException {
+        return plan.spec().upgradeFrom() == null
+                || (turn.finishesInTime(() ->
+                        OldSystems.prepare(plan.spec(), note -> out.println(Printable.line(note))))
+                        && (!plan.spec().cluster().isRealTime() || fits(plan)));
+    }
+
+    private Judged record(Scenario plan, Executor executor) {
+        long beganNanos = System.nanoTime();
+        String command = command(arguments(plan.spec().seed()));
+        Session session =
+                Session.begin(plan, results)
+                        .ofSearch()
+                        .repeatedBy(command)
+                        .adapting(LiveClusters::requireFaults);
+        JudgedRun judged = executor.record(session);
+        if (judged.exitCode() == 0) {
+            session.directory().deleteNodeData();
+        }
+        if (plan.spec().cluster().isRealTime()) {
+            overhead =
+                    Duration.ofNanos(
+                            Math.max(
+                                    0,
+                                    System.nanoTime() - beganNanos - plan.spec().time().toNanos()));
+        }
+        return new Judged(plan, judged, session.directory(), command);
+    }
+
+    /// A recorded run in `sim` cannot be cancelled, and a violation counts even if its run was.
+    private boolean isCut(Judged judged) {
+        return turn.deadline().isCancelled()
+                && judged.plan.spec().cluster() != ClusterKind.SIM
+                && judged.run.judgement().violated().isEmpty();
+    }
+
+    /// Returns the run that counts for this seed.
+    private Judged repeatIfOverloaded(Judged judged, Executor executor) {
+        RunSpec spec = judged.plan.spec();
+        Optional<Long> rate =
+                judged.run.judgement().verdict() instanceof Verdict.Undecided
+                        ? rates.lower(
+                                combination(spec.seed()),
+                                spec.rate(),
+                                JudgedRun.record(judged.directory).history())
+                        : Optional.empty();
+        if (rate.isEmpty() || !turn.hasTimeFor(spec.time().plus(overhead))) {
+            rate.ifPresent(lower ->
+                    turn.warn(
+                            "the machine was overloaded, and no time was left to repeat seed %s with --rate %s",
+                            spec.seed(), lower));
+            return judged;
+        }
+        turn.warn(
+                "the machine was overloaded, so seed %s was repeated with --rate %s, which later runs keep",
+                spec.seed(), rate.get());
+        Judged repeated = record(plan(spec.seed()), executor);
+        return isCut(repeated) ? judged : repeatIfOverloaded(repeated, executor);
     }
 
     private boolean finish(Result result) throws InterruptedException {
         switch (result) {
             case Judged judged -> countJudged(judged);
             case Failed failed -> countFailed(failed);
-            case Skipped skipped -> {}
+            case LeftOut leftOut -> {}
+            // After the deadline the search ends by itself, and must deliver the runs that were
+            // beside this one.
+            case OutOfTime late -> {
+                return turn.deadline().isCancelled();
+            }
         }
         turn.finishRun();
         return !combinations.stream().allMatch(this::isBroken);
@@ -168,25 +287,26 @@ final class RecordedRuns {
     private void countJudged(Judged judged) throws InterruptedException {
         long seed = judged.plan.spec().seed();
         Judgement judgement = judged.run.judgement();
+        RunSummary summary = RunSummary.read(judged.directory);
         failuresInARow.remove(combination(seed));
         turn.count(ExitCode.of(judgement.verdict()));
-        turn.doubtIfUnchecked(judged.plan, judgement, command(arguments(seed)));
+        turn.doubtIfUnchecked(judged.plan, judgement, judged.command);
         turn.tested().addCommand(command(combination(seed)));
-        turn.tested().addRecord(judged.name, judged.summary);
+        turn.tested().addRecord(judged.directory.path().getFileName().toString(), summary);
         if (judgement.verdict() instanceof Verdict.Undecided undecided) {
-            turn.tested().addUndecided(undecided.sentence(), command(arguments(seed)));
+            turn.tested().addUndecided(undecided.sentence(), judged.command);
         }
         repetitions.noteSeed(turn, judged.plan, judgement);
-        RunSummary.Measured measured = judged.summary.figures();
+        RunSummary.Measured measured = summary.figures();
         if (measured != null) {
             // Also those that never take effect are counted.
-            judged.summary.faults().forEach(kind -> turn.countEffective(kind, 0));
+            summary.faults().forEach(kind -> turn.countEffective(kind, 0));
             turn.count(Coverage.OPERATIONS, measured.operations());
             turn.count(Coverage.UNKNOWN, measured.unknown());
             measured.events().forEach(turn::count);
             measured.effective().forEach(turn::countEffective);
         }
-        triage.report(turn, judged.plan, judgement, judged.run, command(arguments(seed)));
+        triage.report(turn, judged.plan, judgement, judged.run, judged.command);
         violations.noteArguments(turn.campaign(), seed, combination(seed));
     }
 }

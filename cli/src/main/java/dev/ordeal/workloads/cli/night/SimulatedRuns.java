@@ -26,8 +26,10 @@ record SimulatedRuns(Violations violations, NightTriage triage) {
     void search(Turn turn) throws IOException, InterruptedException {
         Campaign campaign = turn.campaign();
         String revision = campaign.option("against");
-        if (turn.finishedRuns() == 0 && revision != null) {
-            compare(turn, revision);
+        if (turn.finishedRuns() == 0
+                && revision != null
+                && !turn.finishesInTime(() -> compare(turn, revision))) {
+            turn.tested().addSkipped("the comparison with " + revision);
         }
         List<Sightings> withPlans =
                 violations.repetitions().due(campaign).stream()

@@ -2,7 +2,6 @@ package dev.ordeal.workloads.cli.night;
 
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.night.Signature;
-import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.regression.Regression;
 import dev.ordeal.workloads.regression.RegressionFile;
 import dev.ordeal.workloads.regression.Retest;
@@ -10,28 +9,49 @@ import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.triage.Violation;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
-/// Runs campaigns of `plans`: a [Retest] of each file, on its own cluster. All of them run, also after the budget.
+/// Runs campaigns of `plans`: a [Retest] of each file, on its own cluster. The files share the time, but each
+/// gets enough tries for a verdict. Those that do not fit before the deadline are skipped.
 record StoredPlans(Violations violations, NightTriage triage, Path results, PrintWriter out) {
-    void search(Turn turn) throws InterruptedException {
-        List<Path> files = turn.campaign().plans();
+    /// @param lastSkipped the files that the last night skipped; this one begins there
+    void search(Turn turn, List<String> lastSkipped) throws InterruptedException {
+        List<Path> files = new ArrayList<>(turn.campaign().plans());
+        if (!lastSkipped.isEmpty()) {
+            Collections.rotate(files, -Math.max(0, files.indexOf(Path.of(lastSkipped.getFirst()))));
+        }
         turn.campaign()
                 .subjects()
                 .forEach(
                         path -> turn.tested().addCommand(Program.command("retest", Path.of(path))));
         while (turn.hasRunsLeft() && turn.finishedRuns() < files.size()) {
-            retest(turn, files.get((int) turn.finishedRuns()));
+            Path file = files.get((int) turn.finishedRuns());
+            double seconds =
+                    Math.clamp(
+                            turn.secondsLeft() / (files.size() - turn.finishedRuns()),
+                            0,
+                            60.0 * Retest.DEFAULT_MINUTES);
+            if (turn.deadline().isCancelled()
+                    || !retest(turn, file, Duration.ofMillis((long) (seconds * 1e3)))) {
+                turn.tested().addSkipped(file.toString());
+            }
             turn.finishRun();
         }
     }
 
-    private void retest(Turn turn, Path file) throws InterruptedException {
+    /// Returns false if the deadline came before a verdict.
+    private boolean retest(Turn turn, Path file, Duration budget) throws InterruptedException {
         Regression stored = RegressionFile.read(file);
         Retest.Result result =
-                new Retest(results, new Cancellation())
+                new Retest(results, turn.deadline(), budget)
                         .withSeed(turn.seeds().firstFresh())
                         .run(stored.with(stored.plan().planting(turn.campaign().bug())));
+        if (result.answer() == Retest.Answer.COULD_NOT_TELL && turn.deadline().isCancelled()) {
+            return false;
+        }
         String sentence = Printable.line(file + ": " + result.sentence());
         turn.count(result.exitCode());
         out.println(sentence);
@@ -49,8 +69,10 @@ record StoredPlans(Violations violations, NightTriage triage, Path results, Prin
                             Program.command("retest", file),
                             List.of());
                     violations.addRun(signature, violation, Program.command("retest", file), null);
-                    triage.keepIfSmaller(signature, found);
+                    turn.saveBugs();
+                    triage.keepIfSmaller(turn, signature, found);
                     triage.keepWorstSymptom(turn, signature, violation, found.judged());
                 });
+        return true;
     }
 }

@@ -25,6 +25,7 @@ final class TestedLog {
     private final List<Night.Undecided> undecided;
     private final List<String> notes;
     private final Map<String, List<Double>> figures = new LinkedHashMap<>();
+    private final Set<String> skipped;
     private long repeated;
 
     /// @param earlier what it had tested when the night was interrupted
@@ -33,6 +34,7 @@ final class TestedLog {
         searches = new LinkedHashSet<>(earlier.searches());
         undecided = new ArrayList<>(earlier.undecided());
         notes = new ArrayList<>(earlier.notes());
+        skipped = new LinkedHashSet<>(earlier.skipped());
         repeated = earlier.repeated();
         for (String name : earlier.records()) {
             addRecord(
@@ -82,6 +84,11 @@ final class TestedLog {
         notes.add(Secrets.KNOWN.masked(line));
     }
 
+    /// Notes work that did not fit into the budget, which makes the night undecided.
+    void addSkipped(String work) {
+        skipped.add(Secrets.KNOWN.masked(work));
+    }
+
     void countRepeated() {
         repeated++;
     }
@@ -97,6 +104,7 @@ final class TestedLog {
                 List.copyOf(searches),
                 undecided,
                 notes,
-                medians);
+                medians,
+                List.copyOf(skipped));
     }
 }

@@ -4,11 +4,13 @@ import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.results.night.Night;
+import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.session.ExitCode;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -25,11 +27,21 @@ final class Turn {
 
     private static final int MAX_REPLAYS = 20;
 
+    /// A violation in the last run must still get its id.
+    private static final Duration TRIAGE_OVERTIME = Duration.ofSeconds(30);
+
+    interface BlockingStep {
+        void run() throws IOException, InterruptedException;
+    }
+
     private final Campaign campaign;
     private final Ledger ledger;
     private final SeedOrder seeds;
     private final TestedLog tested;
-    private final double budgetSeconds;
+    private final Share share;
+    private final Cancellation stop;
+    private final Cancellation deadline;
+    private final Cancellation triageDeadline;
     private final double earlierSeconds;
     private final long beganNanos = System.nanoTime();
     private final Map<ExitCode, Long> verdicts = new EnumMap<>(ExitCode.class);
@@ -37,14 +49,18 @@ final class Turn {
     private final Set<String> doubtedChecks = new HashSet<>();
 
     /// Goes on with the counts in the ledger, if the night was interrupted in this turn.
-    Turn(Campaign campaign, Ledger ledger, SeedOrder seeds, double budgetSeconds) {
+    Turn(Campaign campaign, Ledger ledger, SeedOrder seeds, Share share, Cancellation stop) {
         this.campaign = campaign;
         this.ledger = ledger;
         this.seeds = seeds;
-        this.budgetSeconds = budgetSeconds;
+        this.share = share;
+        this.stop = stop;
         Night.Campaign earlier = ledger.counts(campaign).orElse(null);
         this.tested = ledger.tested(campaign);
         this.earlierSeconds = earlier == null ? 0 : earlier.seconds();
+        Duration limit = Duration.ofMillis((long) ((share.limitSeconds() - earlierSeconds) * 1e3));
+        deadline = stop.orAfter(limit);
+        triageDeadline = stop.orAfter(limit.plus(TRIAGE_OVERTIME));
         if (earlier != null) {
             verdicts.put(ExitCode.VALID, earlier.valid());
             verdicts.put(ExitCode.VIOLATED, earlier.violated());
@@ -69,15 +85,15 @@ final class Turn {
     /// The number of old plans that may be replayed, so that at least as many runs are fresh.
     long maxReplays() {
         // The limit of a search counts only its own tries.
-        long share =
+        long runs =
                 campaign.kind() == Campaign.Kind.EXPLORE
                         ? campaign.maxRuns()
                         : campaign.maxRuns() / 2;
-        return Math.clamp(share, 1, MAX_REPLAYS);
+        return Math.clamp(runs, 1, MAX_REPLAYS);
     }
 
     boolean hasTimeForReplays() {
-        return secondsLeft() > budgetSeconds / 2;
+        return secondsLeft() > share.seconds() / 2;
     }
 
     void count(ExitCode result) {
@@ -124,9 +140,10 @@ final class Turn {
 
     /// A search with the runs and the time that are left.
     ///
-    /// @param minRuns made whatever the limits say, so that a night has room for both old and fresh runs
+    /// @param minRuns made even after its share, until the deadline, so that a night has room for both old and fresh runs
     Search search(ClusterKind cluster, long minRuns) {
-        return new Search(cluster)
+        // Runs in `sim` take too little time to cancel them for the budget.
+        return new Search(cluster, cluster == ClusterKind.SIM ? stop : deadline)
                 .startingAt(finishedRuns())
                 .atLeast(minRuns)
                 .atMost(Math.max(minRuns, campaign.maxRuns()))
@@ -138,7 +155,44 @@ final class Turn {
     }
 
     double secondsLeft() {
-        return budgetSeconds - seconds();
+        return share.seconds() - seconds();
+    }
+
+    /// Whether work of this length would end before the [#deadline].
+    boolean hasTimeFor(Duration work) {
+        return !deadline.isCancelled() && seconds() + work.toMillis() / 1e3 <= share.limitSeconds();
+    }
+
+    /// Happens when the campaign has used up its share and the night's reserve, or when the night is stopped.
+    Cancellation deadline() {
+        return deadline;
+    }
+
+    Cancellation triageDeadline() {
+        return triageDeadline;
+    }
+
+    boolean isStopped() {
+        return stop.isCancelled();
+    }
+
+    /// Runs a step that only an interrupt can end, such as a build.
+    ///
+    /// @return whether it finished before the deadline
+    boolean finishesInTime(BlockingStep step) throws IOException, InterruptedException {
+        Cancellation.Registration interrupt = deadline.onCancel(Thread.currentThread()::interrupt);
+        try (interrupt) {
+            step.run();
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            if (!deadline.isCancelled()) {
+                throw e;
+            }
+        }
+        return !Thread.interrupted() && !deadline.isCancelled();
+    }
+
+    void saveBugs() {
+        ledger.saveBugs();
     }
 
     long finishedRuns() {
@@ -167,7 +221,7 @@ final class Turn {
                 verdicts.getOrDefault(ExitCode.UNDECIDED, 0L),
                 verdicts.getOrDefault(ExitCode.FAILED, 0L),
                 seconds(),
-                budgetSeconds,
+                share.seconds(),
                 coverage,
                 tested.toTested());
     }

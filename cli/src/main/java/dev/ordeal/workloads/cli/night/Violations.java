@@ -35,12 +35,20 @@ import org.jspecify.annotations.Nullable;
 
 /// The bugs of this night and of earlier ones, each with its smallest plan.
 final class Violations {
+    private static final String UNSHRUNK_PLANS = "nights/";
+
     private final Signatures earlier;
     private final Sightings.Sight tonight;
     private final Path results;
     private final PrintWriter out;
     private final KnownBugs known;
     private final Map<String, Sightings> found = new LinkedHashMap<>();
+
+    /// The violations that are being shrunk, and have no final id yet.
+    private final List<Sightings> suspects = new ArrayList<>();
+
+    /// What the night had found in the run during which it was interrupted.
+    private final List<Sightings> interrupted;
 
     private final Repetitions repetitions;
     private long sightings;
@@ -52,6 +60,7 @@ final class Violations {
         this.results = results;
         this.out = out;
 
+        interrupted = new ArrayList<>(begun.pending());
         repetitions = new Repetitions(begun);
         known = new KnownBugs(listedIds);
         Stream.concat(earlier.all().stream(), begun.found().stream())
@@ -73,6 +82,49 @@ final class Violations {
 
     List<Sightings> ofTonight() {
         return List.copyOf(found.values());
+    }
+
+    /// Tonight's bugs that are not among these, including those whose triage has not finished.
+    List<Sightings> missingIn(List<Sightings> saved) {
+        Map<Signature, Sightings> missing = new LinkedHashMap<>();
+        Stream.of(ofTonight(), interrupted, suspects)
+                .flatMap(List::stream)
+                .forEach(bug -> missing.putIfAbsent(bug.signature(), bug));
+        saved.forEach(bug -> missing.remove(bug.signature()));
+        return List.copyOf(missing.values());
+    }
+
+    /// Saves a violation with its whole plan before it is shrunk, which can take minutes, unless an open bug has its
+    /// symptom. It remains a bug only if the night dies before [#dismissSuspects].
+    void suspect(Turn turn, BugId bug, Scenario plan, String sentence, @Nullable JudgedRun run) {
+        Signature signature = bug.notShrunk().toSignature();
+        if (Stream.concat(found.values().stream(), earlier.all().stream())
+                .anyMatch(other -> !other.count().gone() && hasSymptomOf(other, signature))) {
+            return;
+        }
+        Sightings.Smallest whole =
+                store(
+                        UNSHRUNK_PLANS + tonight.night() + "/unshrunk-" + signature.id() + ".json",
+                        plan,
+                        "not shrunk",
+                        run);
+        List<Long> seeds =
+                turn.campaign().kind() == Campaign.Kind.EXPLORE
+                        ? List.of()
+                        : List.of(plan.spec().seed());
+        suspects.add(
+                once(turn.campaign(), signature, sentence, whole.command(), seeds)
+                        .shownBy(whole)
+                        .with(Trail.of(true, List.of())));
+        turn.saveBugs();
+    }
+
+    void dismissSuspects() {
+        suspects.clear();
+    }
+
+    private static boolean hasSymptomOf(Sightings bug, Signature other) {
+        return BugGroups.symptomOf(bug.signature()).equals(BugGroups.symptomOf(other));
     }
 
     /// The names of the recorded runs that tonight's bugs refer to.
@@ -104,15 +156,15 @@ final class Violations {
 
     /// The smallest plan of a bug; empty if it has none, or none that fits the system as it is now.
     Optional<Scenario> planOf(Signature signature) {
-        boolean isStored =
+        Optional<String> stored =
                 Stream.concat(
                                 Stream.ofNullable(found.get(signature.id())),
                                 earlier.find(signature.id()).stream())
-                        .anyMatch(seen -> seen.smallest().plan() != null);
+                        .flatMap(seen -> Stream.ofNullable(seen.smallest().plan()))
+                        .map(name -> name.startsWith(UNSHRUNK_PLANS) ? name : planName(signature))
+                        .findFirst();
         try {
-            return isStored
-                    ? Optional.of(Plans.read(results.resolve(planName(signature))))
-                    : Optional.empty();
+            return stored.map(name -> Plans.read(results.resolve(name)));
         } catch (RecordException | InvalidSystemException e) {
             out.printf("the plan of %s is not used: %s%n", signature.id(), Failure.inOneLine(e));
             return Optional.empty();
@@ -245,19 +297,30 @@ final class Violations {
         if (!known.contains(signature.id())) {
             out.printf("new: %s: %s%n", signature.check(), sentence);
         }
-        Sightings seen =
-                Sightings.once(
-                        signature,
-                        campaign.name(),
-                        Secrets.KNOWN.masked(sentence),
-                        tonight,
-                        command,
-                        seeds,
-                        List.of(signature.violation()));
+        Sightings seen = once(campaign, signature, sentence, command, seeds);
+        interrupted.removeIf(bug ->
+                bug.signature().needs().orElse("").endsWith(Signature.NOT_SHRUNK)
+                        && hasSymptomOf(bug, signature));
         found.merge(signature.id(), seen, Sightings::and);
         if (signature.needs().isPresent()) {
             known.add(seen, Optional::empty);
         }
         sightings++;
+    }
+
+    private Sightings once(
+            Campaign campaign,
+            Signature signature,
+            String sentence,
+            String command,
+            List<Long> seeds) {
+        return Sightings.once(
+                signature,
+                campaign.name(),
+                Secrets.KNOWN.masked(sentence),
+                tonight,
+                command,
+                seeds,
+                List.of(signature.violation()));
     }
 }

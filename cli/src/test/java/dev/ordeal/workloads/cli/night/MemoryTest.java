@@ -33,6 +33,7 @@ final class MemoryTest {
 
     @TempDir Path folder;
 
+    private boolean hasEnded = true;
     private int goneAfter = 1;
     private String failOn = "new";
 
@@ -47,8 +48,16 @@ final class MemoryTest {
         Night tonight = night(DATE.toString(), "", "sim", 10, 10);
         Absences absences = new Absences(List.of(), tonight);
         Progress progress =
-                new Progress("", before, tonight, Map.of(), List.of(), List.of(found), repetitions);
-        return new Memory(progress, absences, Suite.read(suite));
+                new Progress(
+                        "",
+                        before,
+                        tonight,
+                        Map.of(),
+                        List.of(),
+                        List.of(found),
+                        repetitions,
+                        List.of());
+        return new Memory(progress, absences, Suite.read(suite), hasEnded);
     }
 
     private static Night night(String name, String revision, String kind, long runs, long valid) {
@@ -123,6 +132,18 @@ final class MemoryTest {
                 .asString()
                 .contains("rare")
                 .endsWith(") did not recur, which does not yet prove that it is gone");
+    }
+
+    @Test
+    void anUnfinishedNightAddsItsBugsButDeclaresNoneGone() throws IOException {
+        Sightings old = seen("seeds", 1, "old");
+        repetitions.put(old.signature().id(), true);
+        hasEnded = false;
+
+        Memory memory =
+                after(new Signatures("2026-02-28", List.of(old)), seen("seeds", 1, "fresh"));
+
+        assertThat(memory.signatures().all()).hasSize(2).noneMatch(bug -> bug.count().gone());
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -121,6 +122,31 @@ final class LaboratoryNightsTest {
         assertThat(folder.resolve(smallest.report()).resolveSibling("verdict.json"))
                 .content()
                 .containsAnyOf(CommitRules.ACKNOWLEDGED, "lost write");
+    }
+
+    @Test
+    void aRunThatCannotFitIsSkippedAndLeavesItsTimeToTheOthers() throws IOException {
+        Path suite =
+                Files.writeString(
+                        folder.resolve("suite.yaml"),
+                        """
+                        budget: 10m
+                        campaigns:
+                          long: {run: register, cluster: process, time: 9m, rate: 1}
+                          short: {sim: register, runs: 1}
+                        """);
+
+        assertThat(ordeal("nightly", suite.toString(), "--date=2026-03-01", "--results=" + folder))
+                .isEqualTo(2);
+
+        assertThat(out.toString()).endsWith("the budget was too short for long\n");
+        List<Night.Campaign> campaigns = summary("2026-03-01").campaigns();
+        assertThat(campaigns).extracting(Night.Campaign::runs).containsExactly(0L, 1L);
+        assertThat(campaigns.getFirst().tested().skipped())
+                .singleElement()
+                .asString()
+                .contains("--time 9m");
+        assertThat(campaigns.getLast().budgetSeconds()).isGreaterThan(300);
     }
 
     @Test

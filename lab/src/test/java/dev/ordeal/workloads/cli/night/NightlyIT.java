@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests nights and searches through revisions with programs of their own.
 @Tag("nightly")
@@ -92,7 +94,7 @@ final class NightlyIT {
         }
         night.destroyForcibly().waitFor();
         assertThat(runs(killed)).isBetween(1L, RUNS - 1L);
-        assertThat(Night.read(killed, DATE)).isEmpty();
+        assertThat(Night.read(killed, DATE).orElseThrow().hasEnded()).isFalse();
 
         assertThat(ordeal(night(suite, killed))).isEqualTo(1);
         assertThat(out.toString()).contains("was interrupted, and resumes after");
@@ -103,6 +105,47 @@ final class NightlyIT {
         assertThat(Night.read(killed, DATE).orElseThrow().signatures())
                 .extracting(Seen::state)
                 .containsOnly(State.NEW);
+    }
+
+    /// The signal comes as soon as the bug is stored, which is before it is shrunk.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNightThatIsNeverResumedKeepsItsBug(boolean isKilled) throws Exception {
+        String campaign =
+                "run: register, cluster: sim, faults: partition, nodes: 3, keys: 1, time: 4s";
+        Path results = folder.resolve("results");
+        Path summary = Night.folder(results, DATE).resolve("summary.md");
+        Process night =
+                new ProcessBuilder(java(night(suite(campaign + ", bug: follower-read"), results)))
+                        .redirectOutput(folder.resolve("night.log").toFile())
+                        .redirectErrorStream(true)
+                        .start();
+        while (night.isAlive()
+                && Night.read(results, DATE).map(Night::signatures).orElse(List.of()).isEmpty()) {
+            night.waitFor(20, TimeUnit.MILLISECONDS);
+        }
+        if (isKilled) {
+            night.destroyForcibly().waitFor();
+        } else {
+            night.destroy();
+            assertThat(night.waitFor()).isOne();
+            assertThat(folder.resolve("night.log"))
+                    .content()
+                    .contains("NEW ", "the night is unfinished");
+        }
+        assertThat(summary).content().contains("1 new", "the night is unfinished");
+        assertThat(summary.resolveSibling("index.html")).exists();
+
+        ordeal(
+                "nightly",
+                suite(campaign + ", runs: 12").toString(),
+                "--date=2026-03-02",
+                "--revision=fixed",
+                "--results=" + results);
+
+        Night next = Night.read(results, "2026-03-02").orElseThrow();
+        assertThat(next.campaigns().getFirst().tested().repeated()).isPositive();
+        assertThat(next.signatures()).extracting(Seen::state).containsOnly(State.GONE);
     }
 
     /// Only a sample of the runs is shrunk, and a resumed night takes another. So the split by class of fault may differ.

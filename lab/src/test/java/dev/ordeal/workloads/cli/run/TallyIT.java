@@ -88,7 +88,9 @@ final class TallyIT {
                                 interrupted("retest " + planOfARun(), "retesting .*")))
                 .allSatisfy(output ->
                         assertThat(output).contains("interrupted").endsWith("exit code 2"));
-        assertThat(interrupted("nightly suite.yaml", "night .*")).doesNotEndWith("exit code 0");
+        assertThat(interrupted("nightly suite.yaml", "night .*"))
+                .contains("the night is unfinished")
+                .endsWith("exit code 2");
     }
 
     @Test

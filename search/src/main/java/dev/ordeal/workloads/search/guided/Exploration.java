@@ -15,6 +15,7 @@ import dev.ordeal.workloads.search.experiment.Account;
 import dev.ordeal.workloads.search.experiment.Sighting;
 import dev.ordeal.workloads.search.serial.SerialSearch;
 import dev.ordeal.workloads.session.ExitCode;
+import dev.ordeal.workloads.triage.BugId;
 import dev.ordeal.workloads.triage.Confirmed;
 import dev.ordeal.workloads.triage.KnownBugs;
 import dev.ordeal.workloads.triage.Triage;
@@ -46,6 +47,9 @@ public final class Exploration {
         default boolean stopsAtNewBug() {
             return false;
         }
+
+        /// Takes a violated try before its triage, which may take minutes.
+        default void suspected(Scenario plan, List<BugId> bugs, String sentence) {}
 
         /// Takes a try that triage has traced to a known bug, or to one that this search has found before.
         default void recognized(Triaged.Known known) {}
@@ -251,10 +255,12 @@ public final class Exploration {
     private void triageAndRecord(TryResult result) throws InterruptedException {
         SearchTriage.OfTry triaged = triage.ofTry(nextIndex);
         long beganNanos = System.nanoTime();
-        Observation seen =
-                result.bugs().isEmpty()
-                        ? result.observation()
-                        : triaged.examine(violatedPlan(result), result);
+        Observation seen = result.observation();
+        if (!result.bugs().isEmpty()) {
+            Scenario plan = violatedPlan(result);
+            listener.suspected(plan, result.bugs(), seen.sentence());
+            seen = triaged.examine(plan, result);
+        }
         estimate.skip(System.nanoTime() - beganNanos);
         record(result, seen, triaged);
     }
