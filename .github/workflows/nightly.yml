@@ -82,7 +82,7 @@ jobs:
   # The tests that are too slow for a landing: a job for each slice.
   tests:
     needs: slices
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 50
     strategy:
       fail-fast: false
@@ -99,7 +99,14 @@ jobs:
       # Ubuntu denies user namespaces, without which the tests of virtual time and of netns are skipped.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       # As root, for the tests with loop devices.
-      - run: sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" .ci/night ${{ matrix.slice }}
+      - if: matrix.slice != 'cpython'
+        run: sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" RUSTUP_HOME="$HOME/.rustup" .ci/night ${{ matrix.slice }}
+      # It needs the Python 3.11 of Debian 12, which Ubuntu does not package.
+      - if: matrix.slice == 'cpython'
+        run: >
+          docker run --rm --init --privileged -v "$PWD:/ordeal" -w /ordeal -v "$JAVA_HOME:/opt/jdk:ro" -e JAVA_HOME=/opt/jdk debian:12
+          sh -c 'apt-get update && apt-get install -y --no-install-recommends git maven netbase procps tzdata
+          && git config --global safe.directory /ordeal && .ci/night cpython'
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         if: failure()
         with:
