@@ -15,7 +15,6 @@
 
   <properties>
     <ordeal.module>dev.ordeal.node</ordeal.module>
-    <ordeal.jlink>${java.home}/bin/jlink</ordeal.jlink>
   </properties>
 
   <dependencies>
@@ -105,57 +104,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Maven's own JDK is too old. A name without a directory is looked up in the toolchain. -->
-      <id>jlink-of-toolchain</id>
-      <activation>
-        <jdk>(,21)</jdk>
-      </activation>
-      <properties>
-        <ordeal.jlink>jlink</ordeal.jlink>
-      </properties>
-    </profile>
-    <profile>
-      <!-- The runtime of the image: once, and again after a clean. It is for the system that builds it, which must be Linux
-           for a container to run it. -->
-      <id>runtime</id>
-      <activation>
-        <file>
-          <missing>${basedir}/target/image/runtime/release</missing>
-        </file>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>runtime</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${ordeal.jlink}</executable>
-                  <arguments>
-                    <argument>--add-modules</argument>
-                    <argument>java.base,java.logging,java.management,java.naming,jdk.httpserver,jdk.unsupported</argument>
-                    <argument>--strip-java-debug-attributes</argument>
-                    <argument>--no-header-files</argument>
-                    <argument>--no-man-pages</argument>
-                    <argument>--generate-cds-archive</argument>
-                    <argument>--output</argument>
-                    <argument>${project.build.directory}/image/runtime</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -15,6 +15,7 @@ import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.DurableFiles;
 import dev.ordeal.nemesis.system.ElectionTimeouts;
 import dev.ordeal.nemesis.system.Launch;
+import dev.ordeal.nemesis.system.LendsJava;
 import dev.ordeal.nemesis.system.LinkEcho;
 import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeEvidence;
@@ -80,6 +81,7 @@ public record OrdealRaft(
                 ElectionTimeouts,
                 DurableFiles,
                 ContainerImage,
+                LendsJava,
                 BuiltFromSources,
                 RepeatedRequests {
     /// The name of the port for administrators.
@@ -268,7 +270,8 @@ public record OrdealRaft(
                                 ? List.of("/bin/sh", "/opt/ordeal/start")
                                 : program());
         command.addAll(arguments(placement));
-        return Launch.of(command);
+        Launch launch = Launch.of(command);
+        return placement.container() ? launch.env("ORDEAL_KEEP_OWNER", "true") : launch;
     }
 
     @Override
@@ -409,6 +412,11 @@ public record OrdealRaft(
     public Path imageFolder() {
         boolean isOfBuild = List.of(image("node"), image("lab")).contains(imageFolder);
         return isOfBuild && !Files.exists(imageFolder) ? ImageFromJars.folder() : imageFolder;
+    }
+
+    @Override
+    public Path imageFolderWithJava() {
+        return ImageWithJava.folder(imageFolder());
     }
 
     private static AdminPort admin(Placement node) {

@@ -166,12 +166,8 @@ final class DockerHost extends PublishedHost<String> {
     }
 
     private NodeImage buildOrPull(TestedSystem version, DockerClient docker) {
-        ContainerImage container = (ContainerImage) version;
         try {
-            return container
-                    .imageName()
-                    .map(name -> NodeImage.named(name, docker, spec.notes()))
-                    .orElseGet(() -> NodeImage.of(container.imageFolder(), docker));
+            return NodeImage.of((ContainerImage) version, docker, spec.notes());
         } catch (ClusterException e) {
             throw version.equals(spec.system()) ? e : new OldVersionException(e);
         }

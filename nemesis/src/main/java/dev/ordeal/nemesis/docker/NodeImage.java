@@ -10,9 +10,12 @@ import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerClientException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.BuildResponseItem;
 import com.github.dockerjava.api.model.ContainerConfig;
 import com.github.dockerjava.api.model.Image;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.system.ContainerImage;
+import dev.ordeal.nemesis.system.LendsJava;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,6 +27,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -41,13 +45,13 @@ record NodeImage(String name) {
     /// The tag of images that are made here; others, such as the one for compose, have other tags.
     private static final Pattern OURS = Pattern.compile(REPOSITORY + ":[0-9a-f]{16}");
 
-    /// A base image that was made on this machine because no registry answers, see `.ci/base-image`. It is preferred.
-    private static final String LOCAL_BASE = "ordeal-base:bookworm";
+    /// The Debian release that a Dockerfile has as its default base.
+    private static final Pattern DEFAULT_BASE = Pattern.compile("BASE_IMAGE=debian:([a-z]+)");
 
     private static final String BASE_VARIABLE = "ORDEAL_BASE_IMAGE";
 
     /// An image that the user has named. It is pulled if the engine lacks it.
-    static NodeImage named(String name, DockerClient docker, Consumer<String> notes) {
+    private static NodeImage named(String name, DockerClient docker, Consumer<String> notes) {
         try {
             if (inspect(docker, name).isEmpty()) {
                 notes.accept("pulling the image " + name);
@@ -76,7 +80,16 @@ record NodeImage(String name) {
                 .isPresent();
     }
 
-    static NodeImage of(Path folder, DockerClient docker) {
+    /// The image of a system, which is pulled or built if the engine lacks it.
+    static NodeImage of(ContainerImage system, DockerClient docker, Consumer<String> notes) {
+        return system.imageName()
+                .map(name -> named(name, docker, notes))
+                .orElseGet(() -> built(system, docker, notes));
+    }
+
+    private static NodeImage built(
+            ContainerImage system, DockerClient docker, Consumer<String> notes) {
+        Path folder = system.imageFolder();
         if (!Files.exists(folder.resolve("Dockerfile"))) {
             throw new ClusterException(
                     "the nodes' image cannot be built: there is no "
@@ -85,7 +98,7 @@ record NodeImage(String name) {
         Optional<String> base =
                 Optional.ofNullable(System.getenv(BASE_VARIABLE))
                         .filter(name -> !name.isBlank())
-                        .or(() -> inspect(docker, LOCAL_BASE).map(found -> LOCAL_BASE));
+                        .or(() -> localBase(folder, docker));
         // The base may have been rebuilt under the same name.
         String baseId =
                 base.flatMap(name -> inspect(docker, name))
@@ -93,10 +106,36 @@ record NodeImage(String name) {
                         .orElse("");
         String name = REPOSITORY + ":" + hash(folder, base.orElse("") + baseId);
         if (inspect(docker, name).isEmpty()) {
-            build(docker, folder, base, name);
+            notes.accept("building the nodes' image, which later runs reuse");
+            Optional<String> failure = build(docker, folder, folder, base, name);
+            if (system instanceof LendsJava lender
+                    && failure.orElse("").contains(LendsJava.NO_JAVA)) {
+                notes.accept("its base offers no Java 21, so it gets the Java of this machine");
+                failure = build(docker, lender.imageFolderWithJava(), folder, base, name);
+            }
+            if (failure.isPresent()) {
+                throw new ClusterException(
+                        "the nodes' image cannot be built from %s: %s"
+                                .formatted(folder, failure.get()));
+            }
             removeOlder(docker, folder, name);
         }
         return new NodeImage(name);
+    }
+
+    /// The base that `.ci/base-image` has made because no registry answers, if possible of the Dockerfile's own release.
+    private static Optional<String> localBase(Path folder, DockerClient docker) {
+        Path file = folder.resolve("Dockerfile");
+        String text =
+                new String(
+                        ClusterException.attempt("read " + file, () -> Files.readAllBytes(file)),
+                        UTF_8);
+        return Stream.concat(
+                        DEFAULT_BASE.matcher(text).results().map(match -> match.group(1)),
+                        Stream.of("bookworm"))
+                .map(release -> "ordeal-base:" + release)
+                .filter(name -> inspect(docker, name).isPresent())
+                .findFirst();
     }
 
     /// Removes images of earlier builds, which nobody needs. Each has some hundred megabytes.
@@ -127,23 +166,62 @@ record NodeImage(String name) {
         }
     }
 
-    private static void build(
-            DockerClient docker, Path folder, Optional<String> base, String name) {
+    /// Returns why the build has failed; empty if it has succeeded.
+    ///
+    /// @param context the files to build from: `folder`, or a copy with more files
+    private static Optional<String> build(
+            DockerClient docker, Path context, Path folder, Optional<String> base, String name) {
+        BuildOutput output = new BuildOutput();
         try (BuildImageCmd build =
-                docker.buildImageCmd(folder.toFile())
+                docker.buildImageCmd(context.toFile())
                         .withTags(Set.of(name))
                         .withLabels(Map.of(OwnerLabels.IMAGE_FOLDER, folder.toString()))
-                        .withRemove(true)) {
+                        .withForcerm(true)) {
             base.ifPresent(image -> build.withBuildArg("BASE_IMAGE", image));
-            build.exec(new BuildImageResultCallback()).awaitImageId();
-        } catch (DockerClientException e) {
-            throw new ClusterException(
-                    "the nodes' image cannot be built from %s: %s; where no registry can be reached, make a base with .ci/base-image --local or name one in %s"
-                            .formatted(
-                                    folder,
-                                    String.valueOf(e.getMessage()).replaceAll("\\s+", " "),
-                                    BASE_VARIABLE),
-                    e);
+            build.exec(output).awaitImageId();
+            return Optional.empty();
+        } catch (DockerClientException | DockerException e) {
+            return Optional.of(
+                    output.ofLastCommand()
+                            .map(lines -> "%s (%s)".formatted(lines, DockerHost.oneLine(e)))
+                            .orElse(
+                                    "%s; where no registry can be reached, make a base with .ci/base-image --local or name one in %s"
+                                            .formatted(DockerHost.oneLine(e), BASE_VARIABLE)));
+        }
+    }
+
+    /// Keeps what a build prints, because the engine's error has only the exit code of the command that failed.
+    private static final class BuildOutput extends BuildImageResultCallback {
+        private static final int QUOTED_LINES = 4;
+        private final StringBuilder printed = new StringBuilder();
+
+        @Override
+        public void onNext(BuildResponseItem item) {
+            printed.append(Objects.toString(item.getStream(), ""));
+            super.onNext(item);
+        }
+
+        /// The last lines of the last step; empty unless that has run a command which printed some.
+        Optional<String> ofLastCommand() {
+            String[] steps =
+                    printed.toString()
+                            .replaceAll("\\e\\[[0-9;]*m", "")
+                            .split("(?im)^step \\d+/\\d+ ?: ", -1);
+            String last = steps[steps.length - 1];
+            List<String> lines =
+                    last.lines()
+                            .skip(1)
+                            .map(String::strip)
+                            .filter(line -> !line.matches("|--->.*|Removing intermediate .*"))
+                            .toList();
+            return last.startsWith("RUN") && !lines.isEmpty()
+                    ? Optional.of(
+                            String.join(
+                                    " ",
+                                    lines.subList(
+                                            Math.max(0, lines.size() - QUOTED_LINES),
+                                            lines.size())))
+                    : Optional.empty();
         }
     }
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 class ImageDockerIT {
     private static final String IMAGE = "ordeal-node:image-test";
     private static final String NAME = "ordeal-image-test-" + ProcessHandle.current().pid();
-    private static final String LOCAL_BASE = "ordeal-base:bookworm";
+    private static final String LOCAL_BASE = "ordeal-base:trixie";
 
     private final HttpClient http = HttpClient.newHttpClient();
 
@@ -162,11 +162,9 @@ class ImageDockerIT {
         assertThat(mustDocker("inspect", "-f", "{{.State.ExitCode}}", NAME)).isEqualTo("0");
     }
 
-    /// The runtime contains only the modules that the node needs, no compiler or debugger.
     @Test
-    void s2_5_theImageHasARuntimeOfItsOwnAndWhatFaultsNeed() throws Exception {
-        String modules = inImage("/opt/ordeal/runtime/bin/java --list-modules");
-        assertThat(modules).contains("java.base@").doesNotContain("jdk.compiler", "java.desktop");
+    void s2_5_theImageHasTheJavaOfItsBaseAndWhatFaultsNeed() throws Exception {
+        assertThat(inImage("dpkg -S $(readlink -f /opt/ordeal/java)")).contains("-jre-headless");
         assertThat(inImage("iptables --version")).startsWith("iptables v");
         assertThat(inImage("ls /usr/lib/*/faketime/")).contains("libfaketime.so.1");
     }
