@@ -33,6 +33,10 @@ public record NodeStreams(
     /// The file with the entries and events that Ordeal took from the lines of a node's log.
     @Internal public static final String LOGGED = "logged.jsonl";
 
+    /// The file with the nanoseconds by which the node's monotonic clock was ahead of Ordeal's. It exists only if the node
+    /// ran on another kernel, as in the virtual machine of a Docker engine.
+    @Internal public static final String CLOCK_AHEAD = "monotonic-ahead";
+
     public NodeStreams {
         applied = List.copyOf(applied);
         events = List.copyOf(events);
@@ -69,10 +73,24 @@ public record NodeStreams(
     public static NodeStreams read(String node, Path directory) {
         List<String> notes = new ArrayList<>();
         try {
+            long aheadNanos = clockAhead(directory.resolve(CLOCK_AHEAD));
             InputStream applied = open(directory.resolve("applied.jsonl"), notes);
-            return read(node, applied, open(directory.resolve("events.jsonl"), notes), notes);
+            return read(
+                    node,
+                    applied,
+                    open(directory.resolve("events.jsonl"), notes),
+                    notes,
+                    aheadNanos);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static long clockAhead(Path file) throws IOException {
+        try {
+            return Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : 0;
+        } catch (NumberFormatException e) {
+            throw new HistoryFormatException(1, CLOCK_AHEAD + " must contain a number");
         }
     }
 
@@ -87,9 +105,9 @@ public record NodeStreams(
         List<String> damages = new ArrayList<>();
         Consumer<JsonNode> sink =
                 line ->
-                        event(line)
+                        event(line, 0)
                                 .ifPresentOrElse(
-                                        events::add, () -> applied.add(applied(node, line)));
+                                        events::add, () -> applied.add(applied(node, line, 0)));
         try {
             lines(node, open(directory.resolve(LOGGED), notes), LOGGED, notes, damages, sink);
         } catch (IOException e) {
@@ -100,11 +118,15 @@ public record NodeStreams(
 
     /// Reads and closes the two files.
     public static NodeStreams read(String node, InputStream applied, InputStream events) {
-        return read(node, applied, events, new ArrayList<>());
+        return read(node, applied, events, new ArrayList<>(), 0);
     }
 
     private static NodeStreams read(
-            String node, InputStream appliedLines, InputStream eventLines, List<String> notes) {
+            String node,
+            InputStream appliedLines,
+            InputStream eventLines,
+            List<String> notes,
+            long aheadNanos) {
         List<Applied> applied = new ArrayList<>();
         List<NodeEvent> events = new ArrayList<>();
         List<String> damages = new ArrayList<>();
@@ -114,14 +136,14 @@ public record NodeStreams(
                 "applied.jsonl",
                 notes,
                 damages,
-                it -> applied.add(applied(node, it)));
+                it -> applied.add(applied(node, it, aheadNanos)));
         lines(
                 node,
                 eventLines,
                 "events.jsonl",
                 notes,
                 damages,
-                it -> event(it).ifPresent(events::add));
+                it -> event(it, aheadNanos).ifPresent(events::add));
         return new NodeStreams(node, applied, events, notes, damages);
     }
 
@@ -194,12 +216,12 @@ public record NodeStreams(
         }
     }
 
-    private static Applied applied(String node, JsonNode line) {
+    private static Applied applied(String node, JsonNode line, long aheadNanos) {
         String kind = text(line, "kind");
         return new Applied(
                 node,
                 (int) number(line, "incarnation"),
-                number(line, "nanos"),
+                number(line, "nanos") - aheadNanos,
                 new Applied.Entry(
                         number(line, "index"),
                         number(line, "term"),
@@ -214,9 +236,9 @@ public record NodeStreams(
     }
 
     /// Empty for events that are for readers, and that no rule needs.
-    private static Optional<NodeEvent> event(JsonNode line) {
+    private static Optional<NodeEvent> event(JsonNode line, long aheadNanos) {
         int life = (int) number(line, "incarnation");
-        long at = number(line, "nanos");
+        long at = number(line, "nanos") - aheadNanos;
         long confirmed = line.path("confirmed").asLong(NodeEvent.UNCONFIRMED);
         return Optional.ofNullable(
                 switch (line.path("event").asText()) {

@@ -115,7 +115,12 @@ public record RecordDigests(String ended, Map<String, Digest> files) {
     private static List<String> recorded(RunDirectory directory) {
         List<String> files = new ArrayList<>(List.of("spec.json", "history.jsonl"));
         for (String node : directory.nodeNames()) {
-            for (String stream : List.of("applied.jsonl", "events.jsonl", NodeStreams.LOGGED)) {
+            for (String stream :
+                    List.of(
+                            "applied.jsonl",
+                            "events.jsonl",
+                            NodeStreams.LOGGED,
+                            NodeStreams.CLOCK_AHEAD)) {
                 if (Files.exists(directory.node(node).resolve(stream))) {
                     files.add("nodes/" + node + "/" + stream);
                 }

@@ -156,6 +156,10 @@ final class RecordReader {
             return;
         }
         int before = nodeDamages.size();
+        String clock = "nodes/" + name + "/" + NodeStreams.CLOCK_AHEAD;
+        if (state(clock) != State.SAME && state(clock) != State.UNKNOWN) {
+            nodeDamages.add(clock + " was changed after the run");
+        }
         boolean verified = true;
         for (String stream : STREAMS) {
             String file = "nodes/" + name + "/" + stream;
