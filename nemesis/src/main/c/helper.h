@@ -55,6 +55,9 @@ long nanos(long clock);
 void sleep_nanos(long duration);
 long fork_process(void);
 
+// Calls `visit` with each entry of a directory but . and .., and with a descriptor of that directory. `path` must not be a link.
+void each_entry(long parent, const char *path, void (*visit)(long directory, const char *name, void *context), void *context);
+
 // Calls `visit` with each entry of a directory whose name is a number.
 void each_number(const char *directory, void (*visit)(long entry, long context), long context);
 
@@ -119,6 +122,10 @@ void read_probes(void);
 const char *watch_traffic(const char *arguments);
 void read_traffic(void);
 long serve_links(void);
+
+// --- files.c: the files of a volume or a bind mount ---
+
+const char *serve_files(const char *verb, const char *arguments);
 
 // --- init.c: running programs in an image that has no shell ---
 

@@ -124,23 +124,38 @@ void sleep_nanos(long duration) {
 
 long fork_process(void) { return sys(clone, SIGCHLD); }
 
-void each_number(const char *directory, void (*visit)(long entry, long context), long context) {
+void each_entry(long parent, const char *path, void (*visit)(long directory, const char *name, void *context), void *context) {
   struct linux_dirent64 {
     uint64_t inode, offset;
     uint16_t size;
     char type, name[];
   };
   _Alignas(8) char entries[8192];
-  long fd = sys(openat, AT_FDCWD, directory, O_RDONLY);
+  long fd = sys(openat, parent, path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW);
   if (fd < 0) return;
   for (long size; (size = sys(getdents64, fd, entries, sizeof entries)) > 0;) {
     for (long at = 0; at < size;) {
       struct linux_dirent64 *entry = (void *)(entries + at);
-      if (entry->name[0] >= '0' && entry->name[0] <= '9') visit(number(entry->name), context);
+      if (!equals(entry->name, ".") && !equals(entry->name, "..")) visit(fd, entry->name, context);
       at += entry->size;
     }
   }
   sys(close, fd);
+}
+
+struct number_visitor {
+  void (*visit)(long entry, long context);
+  long context;
+};
+
+static void visit_number(long directory, const char *name, void *context) {
+  (void)directory;
+  struct number_visitor *visitor = context;
+  if (name[0] >= '0' && name[0] <= '9') visitor->visit(number(name), visitor->context);
+}
+
+void each_number(const char *directory, void (*visit)(long entry, long context), long context) {
+  each_entry(AT_FDCWD, directory, visit_number, &(struct number_visitor){visit, context});
 }
 
 void fail(const char *reason) {

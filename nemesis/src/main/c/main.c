@@ -2,6 +2,7 @@
 //
 //   ordeal-helper processes   serves a node whose processes have marks; only for its clock
 //   ordeal-helper container   serves the node whose PID and network namespaces it shares
+//   ordeal-helper files       serves the directory at /files; see files.c
 //   ordeal-helper trial       prints `ok` if this machine lets it shift clocks, and otherwise the reason
 //   ordeal-helper init …      and `timeout …` run programs in the node's own container; see init.c
 //   ordeal-helper exists PATH
@@ -25,13 +26,17 @@
 
 #include "helper.h"
 
+static int serves_files;
+
 static void handle(char *line) {
   const char *verb = line, *arguments, *result = "";
   long request = parse_number(&verb);
   for (arguments = verb; *arguments > ' '; arguments++) {}
   if (*arguments) *(char *)arguments++ = 0;
   failure[0] = 0;
-  if (equals(verb, "clock")) {
+  if (serves_files) {
+    result = serve_files(verb, arguments);
+  } else if (equals(verb, "clock")) {
     set_clock(arguments);
   } else if (equals(verb, "ahead")) {
     result = read_clock();
@@ -56,6 +61,10 @@ static void handle(char *line) {
     return;
   } else {
     fail("unknown request");
+  }
+  if (!failure[0] && strlen(result) > 1000) {  // It may not fit into the buffer of `format`.
+    print(1, format("%d + ", request)), print(1, result), print(1, "\n");
+    return;
   }
   print(1, failure[0] ? format("%d - %s\n", request, failure) : format("%d + %s\n", request, result));
 }
@@ -103,7 +112,8 @@ static int serve(void) {
 int main(int count, char **arguments) {
   const char *mode = count > 1 ? arguments[1] : "";
   owns_all_processes = equals(mode, "container");
-  if (owns_all_processes || equals(mode, "processes")) return serve();
+  serves_files = equals(mode, "files");
+  if (owns_all_processes || serves_files || equals(mode, "processes")) return serve();
   if (equals(mode, "trial")) return try_clock();
   if (equals(mode, "init") && count > 6) return run_node(arguments + 2);
   if (equals(mode, "timeout") && count > 3) return run_with_timeout(arguments + 2);

@@ -9,17 +9,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Collects the assertions of real commands. Each command gets a directory of its own, because the SDKs empty their file.
 ///
+/// @param shells gives the shell of a command that has this directory
 /// @param nodes the folder of all nodes, which commands see at the same path
-public record AssertingShell(Shell shell, Path nodes) implements Shell {
+public record AssertingShell(Function<Path, Shell> shells, Path nodes) implements Shell {
+    public AssertingShell(Shell shell, Path nodes) {
+        this(directory -> shell, nodes);
+    }
+
     @Override
     public Exit run(Job job, Duration limit) throws IOException {
         Path directory = Files.createTempDirectory(nodes, ".command-");
         try {
-            return shell.run(Assertions.asking(job, directory), limit);
+            return shells.apply(directory).run(Assertions.asking(job, directory), limit);
         } finally {
             ClusterException.attempt(
                     "collect the assertions in " + directory, () -> collect(directory));

@@ -69,6 +69,14 @@ public interface ContainerEngine {
     /// Makes an image that has only the helper, unless there is one with this name.
     void makeImage(String name, HelperProgram helper) throws IOException;
 
+    /// The name of the image with the helper for the engine's processor. It is made if it is missing.
+    default String helperImage() throws IOException {
+        HelperProgram program = HelperProgram.of(architecture());
+        String name = "ordeal-helper:" + program.version();
+        makeImage(name, program);
+        return name;
+    }
+
     Inspection inspect(String container) throws IOException;
 
     HelperProcess run(HelperContainer container) throws IOException;

@@ -9,7 +9,6 @@ import dev.ordeal.nemesis.docker.ContainerEngine.HelperContainer;
 import dev.ordeal.nemesis.docker.ContainerEngine.Inspection;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.helper.HelperProcess;
-import dev.ordeal.nemesis.helper.HelperProgram;
 import dev.ordeal.nemesis.helper.ShiftedClocks;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -98,10 +97,7 @@ public final class ContainerFaults implements AutoCloseable {
         importing.lock();
         try {
             if (image == null) {
-                HelperProgram program = HelperProgram.of(engine.architecture());
-                String name = "ordeal-helper:" + program.version();
-                engine.makeImage(name, program);
-                image = name;
+                image = engine.helperImage();
             }
             return image;
         } finally {
@@ -137,6 +133,13 @@ public final class ContainerFaults implements AutoCloseable {
 
     public ShiftedClocks clocks() {
         return clocks;
+    }
+
+    /// Whether the node's helper runs. It ends with the node, if that has a PID namespace of its own.
+    boolean hasHelper(NodeId id) {
+        Node node = nodes.get(id);
+        HelperProcess helper = node == null ? null : node.helper;
+        return helper != null && !helper.hasEnded();
     }
 
     /// Whether the node must have a fault as soon as it runs.

@@ -2,26 +2,24 @@ package dev.ordeal.nemesis.docker;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.command.CreateNetworkCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.ConflictException;
-import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.InternalServerErrorException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
-import com.github.dockerjava.api.model.AccessMode;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.Network.Ipam;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Volume;
+import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.AssertingShell;
+import dev.ordeal.nemesis.cluster.Assertions;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Drive;
@@ -45,12 +43,14 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
 import dev.ordeal.nemesis.system.WallClocks;
 import java.io.ByteArrayInputStream;
+import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,19 +63,17 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Runs nodes as containers, which it knows by their ids.
 ///
-/// Each node is on two networks. On `peers`, which is isolated, it keeps its address. Through `clients` its ports are published on
-/// 127.0.0.1, which an isolated network cannot do; containers cannot reach each other there. Peers have addresses, not names: a name that
-/// was resolved before its node was up would stay unknown for seconds.
+/// Each node is on [two networks][RunNetworks], and has [its directory mounted][RunMounts]. Peers have addresses, not names: a
+/// name that was resolved before its node was up would stay unknown for seconds.
 ///
 /// An image needs only the node's program. The helper is copied into each container as its first process, and [ContainerFaults] injects
 /// the faults of links and clocks.
@@ -89,12 +87,11 @@ final class DockerHost extends PublishedHost<String> {
     /// If the helper cannot shift clocks, this gives the program the file with the offset for libfaketime.
     private static final String CLOCK_VARIABLE = "ORDEAL_CLOCK";
 
-    /// The networks are 198.18.x.0/24, which are reserved for benchmarks (RFC 2544).
-    private static final String SUBNETS = "198.18.";
+    private static final String UNSEEN_DISKS =
+            "because the Docker engine does not see what is mounted here: leave out power and disk, or use --cluster process";
 
-    private static final int SUBNET_ATTEMPTS = 20;
     private static final int PAUSE_ATTEMPTS = 5;
-    private static final int FIRST_HOST = 11;
+
     private static final int FAREWELL_SECONDS = 2;
 
     private final ContainerLauncher launcher;
@@ -102,6 +99,9 @@ final class DockerHost extends PublishedHost<String> {
 
     /// The nodes' addresses on the network of peers.
     private final Map<NodeId, String> addresses = new ConcurrentSkipListMap<>();
+
+    /// The directories of the nodes that have a container.
+    private final Map<NodeId, MountedDirectory> mounted = new ConcurrentHashMap<>();
 
     /// One for each version of the system.
     private final Map<TestedSystem, NodeImage> images = new ConcurrentHashMap<>();
@@ -117,13 +117,9 @@ final class DockerHost extends PublishedHost<String> {
     private volatile boolean usesFakeTime;
     private volatile boolean closed;
 
-    /// The resources that exist after the preparation: the helper, and the ids of two networks.
+    /// The resources that exist after the preparation.
     private record Site(
-            DockerClient docker,
-            HelperProgram helper,
-            String peers,
-            String subnet,
-            String clients) {}
+            DockerClient docker, HelperProgram helper, RunNetworks networks, RunMounts mounts) {}
 
     DockerHost(ClusterSpec spec, ContainerLauncher launcher) {
         super(spec);
@@ -147,22 +143,32 @@ final class DockerHost extends PublishedHost<String> {
             spec.notes().accept("removed the containers of " + left + " earlier, killed " + runs);
         }
         spec.systems().forEach(version -> images.put(version, buildOrPull(version, docker)));
-        watchdog = Watchdog.start(LabelledResources.class, belongings.run());
+        watchdog =
+                Watchdog.start(
+                        LabelledResources.class,
+                        belongings.run(),
+                        spec.directory().toAbsolutePath().toString());
         ContainerEngine helpers = ContainerEngine.of(docker);
         HelperProgram helper =
                 ClusterException.attempt(
                         "use this Docker engine", () -> HelperProgram.of(helpers.architecture()));
         faults = new ContainerFaults(helpers, belongings.labels(), node -> life(node) != Life.DEAD);
+        RunMounts mounts = new RunMounts(docker, spec.directory(), belongings.labels());
+        if (!mounts.areShared()) {
+            if (spec.disks() && whyNoDisks().isEmpty()) {
+                throw new ClusterException("the nodes have no disks of their own, " + UNSEEN_DISKS);
+            }
+            spec.notes()
+                    .accept(
+                            "the engine cannot use the files of this machine, so the nodes get copies in volumes");
+        }
         Optional<String> whyNoClocks = spec.clocks() ? faults().enableClocks() : Optional.empty();
-        if (whyNoClocks.isPresent() && !(spec.system() instanceof WallClocks)) {
+        if (whyNoClocks.isPresent()
+                && !(spec.system() instanceof WallClocks && mounts.areShared())) {
             throw new ClusterException(whyNoClocks.get());
         }
         usesFakeTime = whyNoClocks.isPresent();
-        String option = "com.docker.network.bridge.enable_";
-        Map<String, String> isolated =
-                Map.of(option + "icc", "false", option + "ip_masquerade", "false");
-        String clients = network(docker, command -> command.withOptions(isolated));
-        site = peers(docker, helper, clients);
+        site = new Site(docker, helper, RunNetworks.create(docker, belongings.labels()), mounts);
     }
 
     private NodeImage buildOrPull(TestedSystem version, DockerClient docker) {
@@ -201,7 +207,7 @@ final class DockerHost extends PublishedHost<String> {
         // The file belongs to the current user, although the container's root opens it.
         Path log = directory(node).resolve("node.log");
         ClusterException.attempt("make " + log + " anew", () -> Files.createFile(log));
-        addresses.put(node, site().subnet + (FIRST_HOST + addresses.size()));
+        addresses.put(node, site().networks.address(addresses.size()));
     }
 
     /// The user of the image does not exist on this machine, so the node's files are opened to all.
@@ -221,35 +227,8 @@ final class DockerHost extends PublishedHost<String> {
         return String.valueOf(e.getMessage()).replaceAll("\\s+", " ").strip();
     }
 
-    /// Makes the network of peers, with a subnet that no other one has.
-    private Site peers(DockerClient docker, HelperProgram helper, String clients) {
-        for (int attempt = 1; ; attempt++) {
-            String subnet = SUBNETS + ThreadLocalRandom.current().nextInt(256) + ".";
-            Ipam ipam = new Ipam().withConfig(new Ipam.Config().withSubnet(subnet + "0/24"));
-            try {
-                String peers =
-                        network(docker, command -> command.withInternal(true).withIpam(ipam));
-                return new Site(docker, helper, peers, subnet, clients);
-            } catch (DockerException e) {
-                if (!oneLine(e).contains("overlap") || attempt == SUBNET_ATTEMPTS) {
-                    throw new ClusterException(
-                            "the Docker engine cannot create a network (%s): remove unused ones with docker network prune"
-                                    .formatted(oneLine(e)),
-                            e);
-                }
-            }
-        }
-    }
-
-    private String network(DockerClient docker, Consumer<CreateNetworkCmd> settings) {
-        CreateNetworkCmd command =
-                docker.createNetworkCmd().withName("ordeal-" + UUID.randomUUID());
-        settings.accept(command.withDriver("bridge").withLabels(belongings.labels()));
-        return seenThrough(command::exec).getId();
-    }
-
     /// Makes a resource, and does not return before it exists: the engine also carries out requests whose caller was interrupted.
-    private static <T> T seenThrough(Supplier<T> request) {
+    static <T> T seenThrough(Supplier<T> request) {
         if (Thread.currentThread().isInterrupted()) {
             throw new CancellationException("the cluster is being closed");
         }
@@ -268,34 +247,70 @@ final class DockerHost extends PublishedHost<String> {
     public void start(NodeId node) {
         Site here = site();
         Launch launch = launch(node);
+        boolean needsContainer = outdated.remove(node) || !started.containsKey(node);
+        if (needsContainer && imageOf(spec.systemOf(node)).hasOwnUser(here.docker)) {
+            shareFiles(node);
+        }
+        MountedDirectory files = mount(here, node);
         Path gate = directory(node).resolve(GATE);
         if (faults().awaitsStart(node)) {
             ClusterException.attempt("make " + gate, () -> Files.writeString(gate, ""));
         }
+        files.upload(
+                Stream.of(launch.files().keySet(), Assertions.FILES, List.of(GATE))
+                        .<String>flatMap(Collection::stream)
+                        .toList());
         try {
-            if (!outdated.remove(node) && started.containsKey(node)) {
-                seenThrough(here.docker.startContainerCmd(started(node))::exec);
-            } else {
+            if (needsContainer) {
                 seenThrough(() -> firstStart(here, node, launch));
+            } else {
+                seenThrough(here.docker.startContainerCmd(started(node))::exec);
             }
         } catch (NotModifiedException e) {
             LOG.warn("{} runs already", node);
         } catch (CancellationException e) {
             throw e;
         } catch (RuntimeException e) {
+            String reason = oneLine(root(e));
+            String advice =
+                    reason.matches(".*already (in use|allocated).*")
+                            ? " (another program has taken its port: run again)"
+                            : "";
             throw new ClusterException(
-                    "%s cannot be started: %s (is one of its ports in use? then run again)"
-                            .formatted(node, oneLine(root(e))),
-                    e);
+                    "%s cannot be started: %s%s".formatted(node, reason, advice), e);
         }
-        faults().started(node, started(node), address -> address.startsWith(here.subnet));
+        faults().started(node, started(node), address -> true);
         ClusterException.attempt("delete " + gate, () -> Files.deleteIfExists(gate));
+        files.upload(List.of(GATE));
         if (spec.disks() && whyNoDisks().isEmpty()) {
             requireDisk(node);
         }
     }
 
-    /// An engine on another machine, or in a mount namespace of its own, would give the container an empty folder instead.
+    private MountedDirectory mount(Site here, NodeId node) {
+        MountedDirectory files = here.mounts.ofRun(directory(node));
+        if (!mounted.containsKey(node)) {
+            files.upload(List.of("data", "node.log"));
+            mounted.put(node, files);
+            long aheadNanos = here.mounts.monotonicAheadNanos();
+            if (aheadNanos != 0) {
+                Path file = directory(node).resolve(NodeStreams.CLOCK_AHEAD);
+                ClusterException.attempt(
+                        "write " + file, () -> Files.writeString(file, aheadNanos + "\n"));
+            }
+        }
+        return files;
+    }
+
+    @Override
+    public void fetchLog(NodeId node, boolean all) {
+        MountedDirectory files = mounted.get(node);
+        if (files != null && !closed) {
+            files.follow();
+        }
+    }
+
+    /// An engine in a mount namespace of its own may see our directories, but not what we mount on them.
     private void requireDisk(NodeId node) {
         String disk = INSIDE.resolve(NodeDisks.FOLDER).toString();
         var job =
@@ -308,9 +323,7 @@ final class DockerHost extends PublishedHost<String> {
             return; // It has ended.
         }
         if (isMissing && life(node) == Life.RUNNING) {
-            throw new ClusterException(
-                    "%s has no disk of its own, because the Docker engine does not see what is mounted here: leave out power and disk, or use --cluster process"
-                            .formatted(node));
+            throw new ClusterException(node + " has no disk of its own, " + UNSEEN_DISKS);
         }
     }
 
@@ -324,13 +337,9 @@ final class DockerHost extends PublishedHost<String> {
 
     /// Starts a new container on both networks, and returns its id.
     private String firstStart(Site here, NodeId node, Launch launch) {
-        NodeImage image = imageOf(spec.systemOf(node));
-        if (image.hasOwnUser(here.docker)) {
-            shareFiles(node);
-        }
         launcher.launch(
                 node,
-                image.name(),
+                imageOf(spec.systemOf(node)).name(),
                 command -> configure(command, here, node, launch),
                 container -> {
                     // Before the start, because a node that cannot find its address ends.
@@ -361,9 +370,9 @@ final class DockerHost extends PublishedHost<String> {
                 hostConfig(
                                 List.of(
                                         new Bind(
-                                                directory(node).toString(),
+                                                mount(here, node).source(),
                                                 new Volume(INSIDE.toString()))))
-                        .withNetworkMode(here.clients)
+                        .withNetworkMode(here.networks.clients())
                         .withPortBindings(ports)
                         .withCapAdd(Capability.NET_ADMIN);
         Map<String, String> labels =
@@ -388,7 +397,7 @@ final class DockerHost extends PublishedHost<String> {
         here.docker
                 .connectToNetworkCmd()
                 .withContainerId(container)
-                .withNetworkId(here.peers)
+                .withNetworkId(here.networks.peers())
                 .withContainerNetwork(new ContainerNetwork().withIpamConfig(address))
                 .exec();
     }
@@ -410,9 +419,8 @@ final class DockerHost extends PublishedHost<String> {
         List<Bind> binds = new ArrayList<>(own);
         spec.systems().stream()
                 .flatMap(version -> ((ContainerImage) version).userDirectory().stream())
-                .map(Path::toString)
                 .distinct()
-                .forEach(path -> binds.add(new Bind(path, new Volume(path), AccessMode.ro)));
+                .forEach(directory -> binds.add(site().mounts.ofUser(directory)));
         List<String> hosts = new ArrayList<>();
         addresses.forEach((node, ip) -> {
             hosts.add(node + ":" + ip);
@@ -433,22 +441,26 @@ final class DockerHost extends PublishedHost<String> {
     public synchronized Shell clientShell() {
         Site here = site();
         Path nodes = spec.directory().toAbsolutePath();
+        MountedDirectory files = here.mounts.ofRun(nodes);
         if (clientContainer == null) {
-            Bind forAssertions = new Bind(nodes.toString(), new Volume(nodes.toString()));
+            Bind forAssertions = new Bind(files.source(), new Volume(nodes.toString()));
             var create =
                     here.docker
                             .createContainerCmd(imageOf(spec.system()).name())
                             .withName(containerName("clients"))
                             .withLabels(belongings.labels())
                             .withHostConfig(
-                                    hostConfig(List.of(forAssertions)).withNetworkMode(here.peers))
+                                    hostConfig(List.of(forAssertions))
+                                            .withNetworkMode(here.networks.peers()))
                             .withEntrypoint(HelperProgram.IN_CONTAINER)
                             .withCmd("sleep");
             clientContainer = seenThrough(create::exec).getId();
             copyHelper(here, clientContainer);
             seenThrough(here.docker.startContainerCmd(clientContainer)::exec);
         }
-        return new AssertingShell(new DockerShell(here.docker, clientContainer), nodes);
+        Shell shell = new DockerShell(here.docker, clientContainer);
+        return new AssertingShell(
+                directory -> files.sharing(directory.getFileName().toString(), shell), nodes);
     }
 
     @Override
@@ -611,6 +623,11 @@ final class DockerHost extends PublishedHost<String> {
     }
 
     @Override
+    public Optional<Map<Link, Long>> traffic() {
+        return Optional.of(faults().traffic());
+    }
+
+    @Override
     public void setClock(NodeId node, long aheadNanos, double rate) throws IOException {
         if (usesFakeTime) {
             super.setClock(node, aheadNanos, rate);
@@ -640,6 +657,12 @@ final class DockerHost extends PublishedHost<String> {
         } catch (NotFoundException e) {
             return Life.DEAD;
         }
+    }
+
+    /// Asks the engine only when the helper has ended, since each inspection costs both sides milliseconds.
+    @Override
+    public Life recentLife(NodeId node) {
+        return faults().hasHelper(node) ? Life.RUNNING : life(node);
     }
 
     @Override
@@ -673,24 +696,54 @@ final class DockerHost extends PublishedHost<String> {
         return watchInterval();
     }
 
+    /// A step that fails becomes a warning, because the run that it follows still deserves its verdict.
     @Override
     public void close() {
         closed = true;
         DockerClient docker = engine;
         try (launcher) {
             if (docker != null) {
-                started.keySet().parallelStream()
-                        .filter(node -> life(node) == Life.RUNNING)
-                        .forEach(node -> stop(docker, node));
-                if (faults != null) {
-                    faults.close();
-                }
-                LabelledResources.remove(docker, belongings.run());
+                cleanUp(
+                        "stop the nodes",
+                        () ->
+                                started.keySet().parallelStream()
+                                        .filter(node -> life(node) == Life.RUNNING)
+                                        .forEach(node -> stop(docker, node)));
+                cleanUp(
+                        "fetch the nodes' data",
+                        () -> mounted.values().forEach(files -> files.download("")));
+                cleanUp("end the helpers", this::closeHelpers);
+                cleanUp(
+                        "remove the containers",
+                        () -> LabelledResources.remove(docker, belongings.run()));
+                cleanUp("take over the nodes' files", () -> belongings.giveFilesBack(docker));
                 started.clear();
+                mounted.clear();
+                engine = null;
             }
+        } catch (RuntimeException e) {
+            LOG.warn("the launcher was not closed", e);
         }
         if (watchdog != null) {
             watchdog.close();
+        }
+    }
+
+    private void cleanUp(String what, Closeable step) {
+        try {
+            step.close();
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("could not {}", what, e);
+            spec.notes().accept("warning: could not %s: %s".formatted(what, oneLine(root(e))));
+        }
+    }
+
+    private void closeHelpers() {
+        if (faults != null) {
+            faults.close();
+        }
+        if (site != null) {
+            site.mounts.close();
         }
     }
 

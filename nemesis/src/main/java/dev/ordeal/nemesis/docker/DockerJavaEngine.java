@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.docker;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
@@ -31,6 +32,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /// The engine that a client of docker-java reaches.
 record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
@@ -110,8 +112,16 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
 
     @Override
     public HelperProcess run(HelperContainer container) throws IOException {
+        return run(container, command -> {});
+    }
+
+    /// Runs a helper whose container has further settings.
+    HelperProcess run(HelperContainer container, Consumer<CreateContainerCmd> settings)
+            throws IOException {
         return call(() -> {
-            String id = create(container);
+            CreateContainerCmd command = creation(container);
+            settings.accept(command);
+            String id = command.exec().getId();
             Streams streams = new Streams();
             try {
                 docker.attachContainerCmd(id)
@@ -160,7 +170,7 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
         }
     }
 
-    private String create(HelperContainer container) {
+    private CreateContainerCmd creation(HelperContainer container) {
         HostConfig host =
                 HostConfig.newHostConfig()
                         .withAutoRemove(true)
@@ -180,9 +190,7 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
                 // The helper's input ends with our connection, and so with this process.
                 .withStdinOpen(true)
                 .withStdInOnce(true)
-                .withAttachStdin(true)
-                .exec()
-                .getId();
+                .withAttachStdin(true);
     }
 
     /// The library copies this stream on a thread of its own, which would print a stack trace when the helper ends.

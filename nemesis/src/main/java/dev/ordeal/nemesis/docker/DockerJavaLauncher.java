@@ -3,25 +3,31 @@ package dev.ordeal.nemesis.docker;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.core.DefaultDockerClientConfig;
+import com.github.dockerjava.core.DockerClientConfig;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Starts containers with docker-java alone, on the engine that `DOCKER_HOST` names.
+/// Starts containers with docker-java alone.
 final class DockerJavaLauncher implements ContainerLauncher {
     private static final Logger LOG = LoggerFactory.getLogger(DockerJavaLauncher.class);
 
     /// On a machine with much other work the first answer may take longer than ten seconds.
     private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final String SYSTEM_SOCKET = "/var/run/docker.sock";
 
     private volatile @Nullable DockerClient engine;
 
@@ -29,7 +35,7 @@ final class DockerJavaLauncher implements ContainerLauncher {
     public DockerClient connect(Consumer<String> notes) {
         String address = "DOCKER_HOST";
         try {
-            var config = DefaultDockerClientConfig.createDefaultConfigBuilder().build();
+            DockerClientConfig config = config();
             address = config.getDockerHost().toString();
             Optional<String> why = EngineAddress.whyNot(address);
             if (why.isPresent()) {
@@ -43,11 +49,38 @@ final class DockerJavaLauncher implements ContainerLauncher {
         } catch (ClusterException e) {
             throw e;
         } catch (RuntimeException e) {
+            String reason = DockerHost.oneLine(DockerHost.root(e));
+            String remedy =
+                    reason.contains("Permission denied")
+                            ? "add this user to the group docker and log in again, use a rootless engine"
+                            : "start one (dockerd, Docker Desktop), correct DOCKER_HOST";
             throw new ClusterException(
-                    "no Docker engine answers at %s (%s): start one (dockerd, Docker Desktop), correct DOCKER_HOST, or use --cluster process"
-                            .formatted(address, DockerHost.oneLine(DockerHost.root(e))),
+                    "no Docker engine answers at %s (%s): %s, or use --cluster process"
+                            .formatted(address, reason, remedy),
                     e);
         }
+    }
+
+    /// The engine of `DOCKER_HOST` or of Docker's context. If neither names one and the machine's own is missing or closed
+    /// to this user, it is the user's rootless Docker or Podman.
+    static DockerClientConfig config() {
+        DockerClientConfig usual = DefaultDockerClientConfig.createDefaultConfigBuilder().build();
+        String runtime = System.getenv("XDG_RUNTIME_DIR");
+        if (runtime == null
+                || System.getenv("DOCKER_HOST") != null
+                || !SYSTEM_SOCKET.equals(usual.getDockerHost().getPath())
+                || Files.isWritable(Path.of(SYSTEM_SOCKET))) {
+            return usual;
+        }
+        return Stream.of("docker.sock", "podman/podman.sock")
+                .map(socket -> Path.of(runtime, socket))
+                .filter(Files::isWritable)
+                .findFirst()
+                .<DockerClientConfig>map(socket ->
+                        DefaultDockerClientConfig.createDefaultConfigBuilder()
+                                .withDockerHost("unix://" + socket)
+                                .build())
+                .orElse(usual);
     }
 
     /// A client would wait for minutes for an engine that accepts connections and does not answer.

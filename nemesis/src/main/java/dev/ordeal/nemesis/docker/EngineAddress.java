@@ -16,7 +16,7 @@ public final class EngineAddress {
         return isHere(address.strip())
                 ? Optional.empty()
                 : Optional.of(
-                        "the Docker engine at %s runs on another machine, which does not see the directories of the nodes here, and would publish their ports there: run Ordeal on that machine, or unset DOCKER_HOST"
+                        "the Docker engine at %s runs on another machine, which would publish the ports of the nodes there: run Ordeal on that machine, or unset DOCKER_HOST"
                                 .formatted(address.strip()));
     }
 

@@ -1,17 +1,22 @@
 package dev.ordeal.nemesis.docker;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network;
-import com.github.dockerjava.core.DefaultDockerClientConfig;
 import com.github.dockerjava.core.DockerClientConfig;
 import com.github.dockerjava.core.DockerClientImpl;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import dev.ordeal.nemesis.cluster.Watchdog;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
@@ -24,15 +29,16 @@ record LabelledResources(String run, Path directory) {
     /// The tool's last requests may still be carried out after its death.
     private static final int ROUNDS = 3;
 
-    /// The watchdog's program: it removes the resources of a run whose tool has ended. Its argument is the run.
+    /// The watchdog's program: it removes the resources of a run whose tool has ended. Its arguments are the
+    /// run and its directory.
     public static void main(String[] args) throws IOException {
         Watchdog.awaitEndOfTool();
-        var config = DefaultDockerClientConfig.createDefaultConfigBuilder().build();
-        try (DockerClient docker = client(config)) {
+        try (DockerClient docker = client(DockerJavaLauncher.config())) {
             for (int round = 0; round < ROUNDS; round++) {
                 remove(docker, args[0]);
                 LockSupport.parkNanos(1_000_000_000);
             }
+            new LabelledResources(args[0], Path.of(args[1])).giveFilesBack(docker);
         }
     }
 
@@ -52,9 +58,11 @@ record LabelledResources(String run, Path directory) {
     /// Removes the resources of runs whose tool has ended, and returns the number of these runs.
     static int removeOrphans(DockerClient docker) {
         Set<String> orphans = new TreeSet<>();
-        Stream.concat(
+        Stream.of(
                         containers(docker, RUN).stream().map(Container::getLabels),
-                        networks(docker, RUN).stream().map(Network::getLabels))
+                        networks(docker, RUN).stream().map(Network::getLabels),
+                        volumes(docker, RUN).stream().map(InspectVolumeResponse::getLabels))
+                .flatMap(labels -> labels)
                 .filter(OwnerLabels::isOrphan)
                 .forEach(labels -> orphans.add(labels.get(RUN)));
         orphans.forEach(run -> remove(docker, run));
@@ -66,6 +74,39 @@ record LabelledResources(String run, Path directory) {
         containers(docker, label).parallelStream()
                 .forEach(container -> Removals.removeContainer(docker, container.getId()));
         networks(docker, label).forEach(network -> Removals.removeNetwork(docker, network.getId()));
+        volumes(docker, label).forEach(volume -> Removals.removeVolume(docker, volume.getName()));
+    }
+
+    /// Gives the user the files that containers have made under other names. Call it when they have ended.
+    void giveFilesBack(DockerClient docker) throws IOException {
+        if (hasFilesOfOthers()) {
+            try (FileServer server = FileServer.ofDirectory(docker, directory, labels())) {
+                server.giveBack();
+            }
+        }
+    }
+
+    private boolean hasFilesOfOthers() throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return false;
+        }
+        UserPrincipal user = Files.getOwner(directory);
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.toList()) {
+                if (!Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).equals(user)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (UncheckedIOException unreadable) {
+            return true;
+        }
+    }
+
+    static List<InspectVolumeResponse> volumes(DockerClient docker, String label) {
+        return Objects.requireNonNullElse(
+                docker.listVolumesCmd().withFilter("label", List.of(label)).exec().getVolumes(),
+                List.of());
     }
 
     static List<Container> containers(DockerClient docker, String label) {

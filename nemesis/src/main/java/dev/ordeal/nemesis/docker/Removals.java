@@ -5,7 +5,7 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import java.util.concurrent.locks.LockSupport;
 
-/// Removes containers and networks. It must not use docker-java-core, which users of Testcontainers have only under other names.
+/// Removes containers, networks and volumes. It must not use docker-java-core, which users of Testcontainers have only under other names.
 final class Removals {
     /// An engine that kills a container may keep it, and its networks, for a moment.
     private static final int ATTEMPTS = 50;
@@ -18,6 +18,10 @@ final class Removals {
 
     static void removeNetwork(DockerClient docker, String id) {
         insist(() -> docker.removeNetworkCmd(id).exec());
+    }
+
+    static void removeVolume(DockerClient docker, String name) {
+        insist(() -> docker.removeVolumeCmd(name).exec());
     }
 
     private static void insist(Runnable removal) {

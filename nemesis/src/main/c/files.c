@@ -1,0 +1,92 @@
+// Serves the directory that is mounted at /files: a volume that Ordeal cannot see, or one of its own with files of other users.
+#include <linux/stat.h>
+
+#include "helper.h"
+
+#define ROOT "/files"
+#define CHUNK_BYTES (128 << 10)
+
+static char result[2 * CHUNK_BYTES + 1];
+static long result_size;
+
+static const char *append(const char *text) {
+  long size = (long)strlen(text);
+  if (result_size + size < COUNT(result)) {
+    memcpy(result + result_size, text, (size_t)size + 1);
+    result_size += size;
+  } else {
+    fail("the directory has too many files");
+  }
+  return result;
+}
+
+static const char *append_hex(const char *bytes, long size) {
+  static const char digits[] = "0123456789abcdef";
+  for (long i = 0; i < size; i++) append((char[]){digits[bytes[i] >> 4 & 15], digits[bytes[i] & 15], 0});
+  return result;
+}
+
+static long status_of(long directory, const char *name, struct statx *status) {
+  return sys(statx, directory, name, AT_SYMLINK_NOFOLLOW, STATX_BASIC_STATS, status);
+}
+
+static void list_file(long directory, const char *name, void *unused) {
+  (void)unused;
+  struct statx status;
+  if (status_of(directory, name, &status) < 0 || !S_ISREG(status.stx_mode)) return;
+  append_hex(name, (long)strlen(name));
+  append(format(":%d:%d ", (long)status.stx_size, (long)(status.stx_mtime.tv_sec * SECOND + status.stx_mtime.tv_nsec)));
+}
+
+static void read_chunk(const char *arguments) {
+  static char chunk[CHUNK_BYTES];
+  long offset = parse_number(&arguments), fd = sys(openat, AT_FDCWD, arguments, O_RDONLY | O_NOFOLLOW | O_NONBLOCK);
+  if (fd == -ENOENT || checked("open", fd) < 0) return;
+  append_hex(chunk, checked("read", sys(pread64, fd, chunk, sizeof chunk, offset)));
+  sys(close, fd);
+}
+
+// Gives a tree to the owner of the root. It follows no link, and enters no other file system.
+static void give_back(long directory, const char *name, void *root_status) {
+  struct statx status, *root = root_status;
+  if (status_of(directory, name, &status) < 0) return;
+  if (S_ISDIR(status.stx_mode) && (status.stx_dev_major != root->stx_dev_major || status.stx_dev_minor != root->stx_dev_minor)) return;
+  checked("chown", sys(fchownat, directory, name, root->stx_uid, root->stx_gid, AT_SYMLINK_NOFOLLOW));
+  if (!S_ISDIR(status.stx_mode)) return;
+  sys(fchmodat, directory, name, (status.stx_mode & 07777) | S_IRWXU);
+  each_entry(directory, name, give_back, root);
+}
+
+// Paths are relative to the root, and are the rest of the line.
+//
+//   list DIRECTORY     its regular files, each as NAME:SIZE:MODIFIED with the name in hexadecimal
+//   read OFFSET FILE   the next bytes in hexadecimal; none at its end, or if it is missing
+//   exists PATH        1 or 0
+//   remove FILE
+//   open               lets every user write to the root
+//   give-back          gives all files to the owner of the root
+//   monotonic          this machine's CLOCK_MONOTONIC
+const char *serve_files(const char *verb, const char *arguments) {
+  struct statx status;
+  result[result_size = 0] = 0;
+  if (checked("entering " ROOT, sys(chdir, ROOT)) < 0) return result;
+  if (equals(verb, "list")) {
+    each_entry(AT_FDCWD, arguments, list_file, 0);
+  } else if (equals(verb, "read")) {
+    read_chunk(arguments);
+  } else if (equals(verb, "exists")) {
+    append(status_of(AT_FDCWD, arguments, &status) == 0 ? "1" : "0");
+  } else if (equals(verb, "remove")) {
+    long removed = sys(unlinkat, AT_FDCWD, arguments, 0);
+    if (removed != -ENOENT) checked("unlink", removed);
+  } else if (equals(verb, "open")) {
+    checked("chmod", sys(fchmodat, AT_FDCWD, ".", 0777));
+  } else if (equals(verb, "give-back")) {
+    if (checked("statx", status_of(AT_FDCWD, ".", &status)) == 0) each_entry(AT_FDCWD, ".", give_back, &status);
+  } else if (equals(verb, "monotonic")) {
+    append(format("%d", nanos(CLOCK_MONOTONIC)));
+  } else {
+    fail("unknown request");
+  }
+  return result;
+}
