@@ -13,8 +13,6 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.session.LiveClusters;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -128,11 +126,7 @@ public final class RaftCluster implements Startable {
         running = null;
         if (stopping != null) {
             stopping.cluster.close();
-            try {
-                Folders.delete(stopping.spec.directory());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            Folders.tryToDelete(stopping.spec.directory());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.results.record;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -38,6 +39,22 @@ public final class Folders {
             }
         }
         Files.deleteIfExists(folder);
+    }
+
+    /// Deletes as much of a folder as it can. It is for the clean-up after a run, which must not cost the run its verdict.
+    ///
+    /// @return whether the folder is gone
+    public static boolean tryToDelete(Path folder) {
+        if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
+            // Some programs make their own directories read-only.
+            File directory = folder.toFile();
+            if (directory.canWrite() || directory.setWritable(true)) {
+                Stream.ofNullable(directory.listFiles())
+                        .flatMap(Stream::of)
+                        .forEach(inside -> tryToDelete(inside.toPath()));
+            }
+        }
+        return folder.toFile().delete() || !Files.exists(folder, LinkOption.NOFOLLOW_LINKS);
     }
 
     /// What is in a folder, in no order.

@@ -261,22 +261,21 @@ public record RunDirectory(Path path) {
     }
 
     /// Deletes the nodes' own data: their logs and votes, and their messages. The record remains complete.
+    /// What cannot be deleted stays.
     public void deleteNodeData() {
-        delete(messages());
-        delete(requests());
-        nodeNames().forEach(name -> delete(node(name).resolve("data")));
-        nodeNames().forEach(name -> delete(node(name).resolve(RecordedDisks.FILE)));
+        Folders.tryToDelete(messages());
+        Folders.tryToDelete(requests());
+        for (String name : nodeNames()) {
+            Folders.tryToDelete(node(name).resolve("data"));
+            Folders.tryToDelete(node(name).resolve(RecordedDisks.FILE));
+        }
     }
 
     public void delete() {
-        delete(path);
-    }
-
-    private static void delete(Path folder) {
         try {
-            Folders.delete(folder);
+            Folders.delete(path);
         } catch (IOException e) {
-            throw new RecordException("cannot delete " + folder + " (" + reason(e) + ")", e);
+            throw new RecordException("cannot delete " + path + " (" + reason(e) + ")", e);
         }
     }
 

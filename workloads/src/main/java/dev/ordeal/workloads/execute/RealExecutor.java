@@ -8,12 +8,14 @@ import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Runner;
+import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.slf4j.LoggerFactory;
 
 /// Runs plans in real time: on processes, in network namespaces or containers, or on attached nodes.
 record RealExecutor(Cancellation cancellation) implements Executor {
@@ -32,7 +34,7 @@ record RealExecutor(Cancellation cancellation) implements Executor {
                 RunRecord record = JudgedRun.record(session.directory());
                 return Outcome.ofRecord(plan, record, judgement, cancellation);
             } finally {
-                Folders.delete(results);
+                Folders.tryToDelete(results);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -45,16 +47,29 @@ record RealExecutor(Cancellation cancellation) implements Executor {
             EventLoop loop = new EventLoop();
             long originNanos = loop.nanos();
             session.writeFacts(originNanos);
-            try (Cluster cluster = session.createCluster(loop)) {
+            Cluster cluster = session.createCluster(loop);
+            try {
                 session.drive(
                         cluster,
                         loop,
                         originNanos,
                         runner -> startAndRun(session, runner, loop, originNanos));
+            } finally {
+                close(cluster, session);
             }
             RecordDigests.write(session.directory());
             return new UpgradeControls(session, cancellation).addTo(session.judge(cancellation));
         });
+    }
+
+    /// The record is complete by now, so a failure here does not cost the run its verdict.
+    private static void close(Cluster cluster, Session session) {
+        try {
+            cluster.close();
+        } catch (RuntimeException e) {
+            LoggerFactory.getLogger(RealExecutor.class).warn("the clean-up failed", e);
+            session.notes.accept("warning: the clean-up failed: " + Failure.inOneLine(e));
+        }
     }
 
     private void startAndRun(Session session, Runner runner, EventLoop loop, long originNanos) {
