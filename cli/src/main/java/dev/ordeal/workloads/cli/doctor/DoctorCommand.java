@@ -1,13 +1,17 @@
 package dev.ordeal.workloads.cli.doctor;
 
+import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.workloads.cli.doctor.Requirement.State;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 @Command(
         name = "doctor",
@@ -20,9 +24,20 @@ import picocli.CommandLine.Mixin;
 public final class DoctorCommand extends OrdealCommand {
     @Mixin private ResultsOption results;
 
+    @Option(
+            names = "--quick",
+            description = "Do not start nodes in Docker. The first such trial builds their image.")
+    private boolean quick;
+
     @Override
     public Integer call() {
-        return report(new MachineCheck().all(results.folder()), out());
+        List<Requirement> requirements = new ArrayList<>(new MachineCheck().all(results.folder()));
+        if (!quick) {
+            Systems.named(RunSpec.DEFAULT_SYSTEM)
+                    .map(system -> DockerTrial.of(system, err()::println))
+                    .ifPresent(requirements::add);
+        }
+        return report(requirements, out());
     }
 
     static int report(List<Requirement> requirements, PrintWriter out) {

@@ -32,7 +32,7 @@ public final class MachineCheck {
     private static final String NEEDS =
             """
             JDK | install a JDK 21 or newer, for example from https://adoptium.net | building from source, and clients in Java source
-            cores | give the machine 2 or more, or run with --nodes 3 --rate 50 | real nodes at the default rate
+            cores | give the machine 2 or more, or run with --nodes 3 | five real nodes that restart quickly
             memory | give the machine 2 GiB or more | clusters of JVM nodes
             signals | use Linux or macOS, or --cluster docker | --cluster process
             clocks | use Linux and allow ptrace, or --cluster docker | --faults clock on processes
@@ -158,12 +158,13 @@ public final class MachineCheck {
         boolean installed = Commands.installed("docker").isPresent();
         List<String> command = List.of("docker", "version", "--format", "{{.Server.Version}}");
         String version = "";
+        String failure = "";
         try {
             version = Commands.run(command, Path.of("."), Duration.ofSeconds(5));
         } catch (IOException e) {
-            // The state says it.
+            failure = String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
         }
-        String missing = installed ? "the engine does not answer" : "not installed";
+        String missing = installed ? "the engine does not answer: " + failure : "not installed";
         boolean met = !version.isEmpty();
         String start = "start it, and add this user to the docker group";
         String remedy = installed ? start : "install a Docker engine";
