@@ -16,6 +16,7 @@ abstract class DataRules {
     private final String name;
     private final Breaches breaches;
     private final TreeSet<String> open = new TreeSet<>();
+    private boolean hasUnclearAnswer;
 
     /// @param name of the check
     DataRules(String name, History history, Budget budget) {
@@ -38,6 +39,16 @@ abstract class DataRules {
     /// A reason why the check cannot be certain.
     final void open(String why, Object... parts) {
         open.add(why.formatted(parts));
+    }
+
+    /// Keeps the check from being valid because of an answer that it cannot use. Only the first one is named.
+    final void notUnderstood(int operation, String expected) {
+        if (!hasUnclearAnswer) {
+            open(
+                    "the check %s does not understand %s: it expects %s",
+                    name, the(operation), expected);
+        }
+        hasUnclearAnswer = true;
     }
 
     final IllegalArgumentException unknown(int operation, String known) {

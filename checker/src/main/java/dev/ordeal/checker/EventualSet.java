@@ -104,6 +104,10 @@ final class EventualSet extends DataRules {
     }
 
     private void unexpected(int read) {
+        int answer = history.resultId(read);
+        if (answer != Values.ABSENT && !history.values().isList(answer)) {
+            notUnderstood(read, "a list of elements");
+        }
         Set<Integer> seen = new HashSet<>();
         for (int value : seen(read)) {
             Element element = elements.get(List.of(history.keyId(read), value));

@@ -14,6 +14,7 @@ import dev.ordeal.checker.linear.Linearizability.PartResult;
 import dev.ordeal.checker.linear.Part;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.linear.Verifier;
+import dev.ordeal.checker.model.AppendList;
 import dev.ordeal.checker.model.Bank;
 import dev.ordeal.checker.model.Call;
 import dev.ordeal.checker.model.Model;
@@ -113,7 +114,7 @@ record LinearizableCheck(
         List<String> overlooked = new ArrayList<>();
         Verdict verdict =
                 !named.isEmpty()
-                        ? violated(named, run)
+                        ? violated(named, run, bounds)
                         : !open.isEmpty()
                                 ? new Verdict.Undecided(open.getFirst().sentence(), open)
                                 : ordered(run, witnesses, operations, overlooked, bounds);
@@ -135,11 +136,16 @@ record LinearizableCheck(
                 .formatted(what, why, way.order().length, part.operations());
     }
 
-    private Verdict violated(List<Evidence> evidence, RunRecord run) {
+    private Verdict violated(List<Evidence> evidence, RunRecord run, Bounds bounds) {
         int others = evidence.size() - 1;
         String more = others == 0 ? "" : " (and %s)".formatted(Plural.plain(others, "more key"));
         if (model instanceof Bank bank && run.expectations().minimumOperations() == 0) {
             more += BankSnapshots.overdraftHint(bank, run.history());
+        }
+        if (model instanceof AppendList list
+                && run.expectations().minimumOperations() == 0
+                && bounds.explainTime().isPositive()) {
+            more += ReversedLists.hint(list, run.history(), bounds);
         }
         return new Verdict.Violated(evidence.getFirst().sentence() + more, evidence);
     }

@@ -8,6 +8,7 @@ import dev.ordeal.checker.history.Reply;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.Vocabulary;
 import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -46,13 +48,16 @@ final class OffsetLog extends DataRules {
 
     private static final int BYTES_AN_ENTRY = 250;
 
-    private final Map<Object, Log> logs = new LinkedHashMap<>();
+    private final Map<String, Log> logs = new LinkedHashMap<>();
     private final Set<Integer> subscribers = new HashSet<>();
     private int sends;
     private int polled;
 
     /// Acknowledged values at the end of a log that no poll returned.
     private int unread;
+
+    /// Acknowledged sends without an offset, and successful polls without a list.
+    private int withoutAnswer;
 
     OffsetLog(History history, Budget budget) {
         super(NAME, history, budget);
@@ -106,14 +111,20 @@ final class OffsetLog extends DataRules {
             open("nobody polled a value, so it is unknown whether they are still there");
         }
         String rest = unread == 0 ? "" : "; nobody read on to the last " + unread;
+        if (withoutAnswer > 0) {
+            rest +=
+                    "; %s recorded no offset or list, so less is known"
+                            .formatted(Plural.plain(withoutAnswer, "operation"));
+        }
         return finding(
                 "%s sends and %s polled values fit logs of %s keys%s"
                         .formatted(sends, polled, logs.size(), rest),
                 Map.of("sends", sends, "polled", polled));
     }
 
+    /// Keys are compared as texts: JSON turns the key 11 of a send into "11" in the map of a poll.
     private Log log(@Nullable Object key) {
-        return logs.computeIfAbsent(key == null ? "" : key, k -> new Log());
+        return logs.computeIfAbsent(Objects.toString(key, ""), k -> new Log());
     }
 
     /// Records what was sent, whatever its outcome.
@@ -150,19 +161,36 @@ final class OffsetLog extends DataRules {
                 history.operation(i).result() instanceof Result.Value(Object value) ? value : null;
         if (answer instanceof List<?> steps && isSteps(answer)) {
             for (Object each : steps) {
-                List<?> step = each instanceof List<?> parts ? parts : List.of();
-                if (isSend(step)) {
-                    acknowledged(i, step.get(1), step.get(2), null);
-                } else if (step.size() == 2 && step.get(1) instanceof Map<?, ?> byKey) {
-                    polled(i, byKey);
-                }
+                answeredStep(i, each instanceof List<?> parts ? parts : List.of());
             }
-        } else if (history.f(i).equals("send")) {
+        } else if (answer == null) {
+            withoutAnswer++;
+        } else if (history.f(i).equals("send") && !isSteps(history.argument(i))) {
             acknowledged(i, history.key(i), answer, history.argument(i));
+        } else if (history.f(i).equals("send")) {
+            notUnderstood(i, "[[send, key, [offset, value]]]");
+
         } else if (answer instanceof Map<?, ?> byKey) {
             polled(i, byKey);
         } else {
             polled(i, history.key(i), answer);
+        }
+    }
+
+    private void answeredStep(int i, List<?> step) {
+        boolean isPoll = !step.isEmpty() && step.size() <= 2 && "poll".equals(step.getFirst());
+        if (isSend(step) && log(step.get(1)).sent.containsKey(step.get(2))) {
+            withoutAnswer++;
+        } else if (isSend(step)) {
+            acknowledged(i, step.get(1), step.get(2), null);
+        } else if (isPoll && step.getLast() instanceof Map<?, ?> byKey) {
+            polled(i, byKey);
+        } else if (isPoll && (step.size() == 1 || step.getLast() == null)) {
+            withoutAnswer++;
+        } else {
+            throw new IllegalArgumentException(
+                    the(i)
+                            + " must answer steps such as [send, key, [offset, value]] and [poll, {key: [[offset, value]]}]");
         }
     }
 
@@ -178,7 +206,13 @@ final class OffsetLog extends DataRules {
         }
         Long offset = offset(given);
         if (offset == null || value == null) {
-            return; // acknowledged, but without a known offset
+            boolean saysNothing = given == null ? !(answer instanceof Map) : given.equals(true);
+            if (saysNothing || Objects.equals(answer, argument)) {
+                withoutAnswer++;
+            } else {
+                notUnderstood(i, "an offset, or [offset, value]");
+            }
+            return;
         }
         sends++;
         Log log = log(key);
@@ -228,8 +262,11 @@ final class OffsetLog extends DataRules {
     }
 
     private void polled(int i, @Nullable Object key, @Nullable Object pairs) {
+        if (pairs == null) {
+            return; // Go writes an empty list as null.
+        }
         if (!(pairs instanceof List<?> list)) {
-            return;
+            throw new IllegalArgumentException(the(i) + " must answer a list of [offset, value]");
         }
         Log log = log(key);
         if (list.isEmpty()) {

@@ -5,12 +5,16 @@ import dev.ordeal.checker.history.Import;
 import dev.ordeal.checker.history.OperationNames;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Values;
+import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.model.Access;
 import dev.ordeal.checker.model.Call;
+import dev.ordeal.checker.model.EtcdStore;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.WatchedRegister;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /// Warns about a valid history that proves little: reads have no values, or the model ignores the responses of writes.
@@ -63,7 +67,32 @@ final class Overlooked {
             sentences.add(
                     "answers came with versions, which the model ignores: revision-register and etcd judge them");
         }
+        if (model instanceof EtcdStore) {
+            IntStream.range(0, history.size())
+                    .filter(i -> hasUnreadRevision(history, i))
+                    .findFirst()
+                    .ifPresent(i ->
+                            sentences.add(
+                                    "the model ignores answers like that of %s: record a revision as {\"revision\": 7}"
+                                            .formatted(Descriptions.operation(history, i))));
+        }
         return sentences;
+    }
+
+    /// Whether a change of etcd answered a bare number, or a response whose revision is still inside its header.
+    private static boolean hasUnreadRevision(History history, int i) {
+        int result = history.resultId(i);
+        if (history.outcome(i) != Outcome.OK
+                || result == Values.NONE
+                || result == history.argumentId(i)
+                || !Set.of("put", "write", "delete", "cas").contains(history.f(i))) {
+            return false;
+        }
+        Object answer = history.values().get(result);
+        return answer instanceof Long
+                || (answer instanceof Map<?, ?> map
+                        && map.containsKey("header")
+                        && !map.containsKey("revision"));
     }
 
     private static boolean fitsGetAndSet(History history) {

@@ -78,6 +78,45 @@ record Recorded(
                 header + "\n" + joined(calls, call -> call.asRow(columns)));
     }
 
+    /// Successful operations on one object in Jepsen's EDN, JSON, text and log, and in TiPocket's format.
+    static List<String> filesOfOtherTools(List<String> operations) {
+        List<Recorded> calls = operations.stream().map(text -> of(0, text)).toList();
+        String json =
+                joined(
+                        calls,
+                        call ->
+                                call.asJepsen(
+                                        ",{\"process\":%s,\"type\":\"%s\",\"f\":\"%s\",\"value\":%s}%n"));
+        return List.of(
+                edn(calls, "{:process %s :type :%s :f :%s :value %s}%n"),
+                "[" + json.substring(1) + "]",
+                edn(calls, "%s\t:%s\t:%s\t%s%n"),
+                edn(calls, "INFO jepsen.util - %s\t:%s\t:%s\t%s%n"),
+                joined(calls, Recorded::asTipocket));
+    }
+
+    private static String edn(List<Recorded> calls, String event) {
+        return joined(calls, call -> call.asJepsen(event))
+                .replace("\":", "\" ")
+                .replace("null", "nil");
+    }
+
+    private String asJepsen(String event) {
+        return event.formatted(process(), "invoke", f, argument)
+                + event.formatted(process(), "ok", f, answer == null ? argument : answer);
+    }
+
+    private String asTipocket() {
+        String event = "{\"action\":\"%s\",\"proc\":%s,\"data\":%s}%n";
+        return event.formatted(
+                        "call", process(), "{\"Op\":\"" + f + '"' + field("Value", argument) + "}")
+                + event.formatted("return", process(), answer);
+    }
+
+    private int process() {
+        return client.charAt(0) - 'a';
+    }
+
     private static <T> String joined(Collection<T> parts, Function<T, String> text) {
         return parts.stream().map(text).collect(Collectors.joining());
     }

@@ -58,6 +58,7 @@ public final class AnswerTable {
                     case "found" -> row == Row.DELETE;
                     case "count", "errno", "sqlstate" -> !row.shows();
                     case "number" -> row == Row.ID;
+                    case "reversed" -> row == Row.ELEMENTS;
                     case "printed" -> row == Row.READ || row == Row.SWAP || row == Row.ELEMENTS;
                     case "bytes" -> row == Row.READ || row == Row.SWAP;
                     case "value" -> row.shows() || row.isOwn();

@@ -62,8 +62,11 @@ record Encoding(AnswerTable table) {
         return value != null && (value.equals("") || value.equals(0L) || value.equals(-1L));
     }
 
-    /// A list in one text: `1,2`, `[1 2]` or `{'a', 'b'}`.
+    /// A list with the newest element first, or a list in one text: `1,2`, `[1 2]` or `{'a', 'b'}`.
     private @Nullable Object elements(Request request, @Nullable Object answer) {
+        if (answer instanceof List<?> list && table.rules.convention.equals("reversed")) {
+            return list.reversed();
+        }
         if (!(answer instanceof String text)
                 || Status.isTrouble(text)
                 || WordsForNothing.isNothing(text)) {

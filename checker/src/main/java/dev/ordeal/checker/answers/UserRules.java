@@ -31,6 +31,7 @@ public final class UserRules {
                     "sqlstate",
                     "bytes",
                     "printed",
+                    "reversed",
                     "number");
     private static final List<String> ROLES =
             List.of(

@@ -131,6 +131,11 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
     }
 
     private Meaning list(List<?> list) {
+        if (row == Row.ID
+                && table.f.equals("send")
+                && isStep(list.isEmpty() ? null : list.getFirst())) {
+            return new Value(list);
+        }
         boolean namedColumns = !list.isEmpty() && list.getFirst() instanceof Map;
         if ((row == Row.ENTRIES && namedColumns)
                 || (row == Row.ELEMENTS
@@ -179,6 +184,13 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
             }
         }
         return oneValue && list.size() < 2 ? rows(list) : new Bare(list);
+    }
+
+    /// Jepsen's `[send, key, [offset, value]]`, which is not a row of a table.
+    private static boolean isStep(@Nullable Object element) {
+        return element instanceof List<?> parts
+                && parts.size() == 3
+                && "send".equals(parts.getFirst());
     }
 
     private Meaning map(Map<?, ?> answer, Fields recorded) {

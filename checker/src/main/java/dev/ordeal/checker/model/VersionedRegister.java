@@ -80,7 +80,11 @@ public record VersionedRegister(String name, boolean gapless)
             return new Seen(Absent.ABSENT, Absent.ABSENT);
         }
         if (value instanceof List<?> two && two.size() == 2) {
-            return new Seen(two.get(0), two.get(1));
+            Object version = Absent.visible(two.get(0));
+            Optional<Long> number = Call.number(version);
+            if (number.isPresent() || version == Absent.ABSENT) {
+                return new Seen(number.isPresent() ? number.get() : version, two.get(1));
+            }
         }
         throw new IllegalArgumentException(
                 "a %s of a versioned register has the value [version, value], not %s"
