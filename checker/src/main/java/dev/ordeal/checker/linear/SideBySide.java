@@ -55,7 +55,9 @@ record SideBySide(Engine first, Engine second, long stepsAlone) implements Engin
                 if (decision instanceof Decision.Open) {
                     decision = ended.take().get();
                 }
-                return decision instanceof Decision.Open ? one.get() : decision;
+                return decision instanceof Decision.Open
+                        ? withLongerOrder(one.get(), alone)
+                        : decision;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return alone;
@@ -65,5 +67,14 @@ record SideBySide(Engine first, Engine second, long stepsAlone) implements Engin
                 threads.shutdownNow();
             }
         }
+    }
+
+    /// The time may end before the second attempt has come as far as the first.
+    private static Decision withLongerOrder(Decision last, Decision first) {
+        return last instanceof Decision.Open open
+                        && first instanceof Decision.Open earlier
+                        && earlier.progress().order().length > open.progress().order().length
+                ? new Decision.Open(open.why(), earlier.progress())
+                : last;
     }
 }
