@@ -3,9 +3,11 @@ package dev.ordeal.checker;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.linear.BankProof;
 import dev.ordeal.checker.linear.CoreVerifier;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.linear.Verifier;
+import dev.ordeal.checker.model.Bank;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
 import java.util.ArrayList;
@@ -49,7 +51,7 @@ public record Verification(String check, String verdict, String how, Optional<St
         String check = finding.check();
         Optional<ReadBack> data = ReadBack.named(check);
         if (data.isPresent() && finding.verdict() instanceof Verdict.Violated violated) {
-            return cores(finding, violated, run.history(), data.get().model());
+            return cores(finding, violated, run.history(), data.get().model(), bounds);
         }
         return LinearizableCheck.isName(check)
                 ? Models.named(check.substring(LinearizableCheck.PREFIX.length()))
@@ -67,7 +69,7 @@ public record Verification(String check, String verdict, String how, Optional<St
         try {
             return switch (finding.verdict()) {
                 case Verdict.Valid valid -> witnesses(finding, valid, history, model, bounds);
-                case Verdict.Violated violated -> cores(finding, violated, history, model);
+                case Verdict.Violated violated -> cores(finding, violated, history, model, bounds);
                 case Verdict.Undecided ignored ->
                         of(finding, "nothing is claimed that could be verified", Optional.empty());
             };
@@ -88,7 +90,11 @@ public record Verification(String check, String verdict, String how, Optional<St
     }
 
     private static Verification cores(
-            Finding finding, Verdict.Violated violated, History history, Model<?> model) {
+            Finding finding,
+            Verdict.Violated violated,
+            History history,
+            Model<?> model,
+            Bounds bounds) {
         Optional<Evidence> versions = Versions.contradiction(history, model);
         List<Integer> first = violated.evidence().getFirst().operations();
         if (versions.filter(found -> found.operations().equals(first)).isPresent()) {
@@ -99,7 +105,9 @@ public record Verification(String check, String verdict, String how, Optional<St
         for (Evidence evidence : violated.evidence()) {
             int[] core = evidence.operations().stream().mapToInt(Integer::intValue).toArray();
             operations += core.length;
-            if (objection.isEmpty()) {
+            if (objection.isEmpty()
+                    && !(model instanceof Bank bank
+                            && BankProof.holds(history, bank, core, bounds.start()))) {
                 objection = CoreVerifier.refute(history, model, core);
             }
         }

@@ -6,6 +6,8 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.model.UniqueIds;
 import java.util.Collection;
 import java.util.HashSet;
@@ -19,6 +21,8 @@ import java.util.Set;
 /// What goes wrong with sets and counters, and with those who give out ids.
 final class Elements {
     private static final Set<String> CHANGES = Set.of("add", "increment", "decrement");
+
+    private static final int MAX_NAMED = 6;
 
     private Elements() {}
 
@@ -40,6 +44,29 @@ final class Elements {
         Set<String> kinds = core.ofTheSameObject().map(Operation::f).collect(toSet());
         if (!kinds.remove("read") || kinds.isEmpty() || !CHANGES.containsAll(kinds)) {
             return Optional.empty();
+        }
+        List<Operation> changes = core.where(it -> CHANGES.contains(it.f()));
+        if (reads.size() == 2
+                && !changes.isEmpty()
+                && changes.stream()
+                        .allMatch(it ->
+                                core.before(reads.getFirst(), it)
+                                        && core.before(it, reads.getLast()))) {
+            List<String> between =
+                    changes.stream()
+                            .map(it ->
+                                    "%s %s by process %s"
+                                            .formatted(
+                                                    it.f(),
+                                                    Objects.requireNonNullElse(it.argument(), 1),
+                                                    it.process()))
+                            .toList();
+            return Diagnosis.found(
+                    "impossible count: %s, then %s succeeded (%s), and then %s",
+                    core.saw(reads.getFirst(), ""),
+                    Plural.plain(changes.size(), "change"),
+                    Descriptions.firstOf(between, MAX_NAMED, ", "),
+                    core.saw(reads.getLast(), ""));
         }
         String seen = reads.stream().map(read -> core.saw(read, "")).collect(joining(", and "));
         return Diagnosis.found(

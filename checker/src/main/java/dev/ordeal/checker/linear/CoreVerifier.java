@@ -3,6 +3,7 @@ package dev.ordeal.checker.linear;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.model.Call;
+import dev.ordeal.checker.model.Counter;
 import dev.ordeal.checker.model.Model;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,6 +50,10 @@ public final class CoreVerifier {
                 return Optional.of("operation " + i + " failed, and so proves nothing");
             }
             required.set(i);
+        }
+        if (model instanceof Counter counter
+                && CounterProof.holds(history, counter, required.stream().toArray())) {
+            return Optional.empty();
         }
         return new Orders<>(history, model, required).find();
     }

@@ -1,106 +1,209 @@
 package dev.ordeal.checker.linear;
 
 import dev.ordeal.checker.bounds.Budget;
-import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.model.Call;
+import dev.ordeal.checker.model.Counter;
 import dev.ordeal.checker.model.Model;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
+import java.util.PriorityQueue;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
-/// Checks bounds for counters that only increase. A read is at least the sum of what was certainly added before it began, at most
-/// the sum of what may have been added before it returned, and at least every earlier read. It finds violations only: the values
-/// may still be unreachable together, so the search decides the rest. O(n log n).
+/// Decides a counter that only grows in one pass over its events, in O(n log n).
+///
+/// The pass keeps the count as low as possible. An addition takes effect when it returns, or when a returning read needs it;
+/// then the open addition that returns first is used, and those with an unknown outcome last. If that fails, a read has broken
+/// one of two bounds: it is at least an earlier read plus the additions between the two, and at most all that was invoked.
+///
+/// For increments by 1 this is exact, by Hall's theorem on the matching of increments to counts. A larger addition may take
+/// effect in parts, which can only excuse. If one did, the search must decide whether whole additions give the same sums.
 final class CounterBounds {
-    private CounterBounds() {}
+    private static final long UNSEEN = Long.MIN_VALUE;
+
+    private final Part part;
+    private final long initial;
+    private final Budget budget;
+
+    /// For each place: what it adds, and the count after it if it answered one.
+    private final long[] amount;
+
+    private final long[] seen;
+
+    /// What each addition has not added yet.
+    private final long[] remaining;
+
+    /// The open additions without an answer, and the open operations with one, by the count that they need before them.
+    private final PriorityQueue<Integer> additions;
+
+    private final PriorityQueue<Integer> observers;
+
+    private final BitSet placed = new BitSet();
+    private final IntStream.Builder order = IntStream.builder();
+    private long count;
+    private boolean hasSplitAnAddition;
+
+    private CounterBounds(Part part, long initial, Budget budget) {
+        this.part = part;
+        this.initial = initial;
+        this.budget = budget;
+        count = initial;
+        amount = new long[part.size()];
+        seen = new long[part.size()];
+        remaining = new long[part.size()];
+        additions = new PriorityQueue<>(Comparator.comparingInt(part::returnRank));
+        observers =
+                new PriorityQueue<>(
+                        Comparator.comparingLong(this::countBefore)
+                                .thenComparingLong(i -> amount[i]));
+    }
 
     static Decision decide(Part part, Model<?> model, Budget budget) {
-        History history = part.history();
-        BitSet reads = new BitSet(part.size());
-        // For each place: what an addition adds, and what a read saw.
-        long[] added = new long[part.size()];
-        long[] seen = new long[part.size()];
-        Arrays.fill(seen, -1);
+        CounterBounds counter = new CounterBounds(part, ((Counter) model).initial(), budget);
+        return counter.readCalls((Counter) model)
+                ? counter.sweep()
+                : new Decision.Unfit("it is not only counted up");
+    }
+
+    /// False if the counter can fall or overflow, or an answer is no number.
+    private boolean readCalls(Counter model) {
+        long total = initial;
         for (int i = 0; i < part.size(); i++) {
             budget.step();
-            int operation = part.operation(i);
-            if (history.f(operation).equals("read")) {
-                int result = history.resultId(operation);
-                if (part.required(i) && history.values().isLong(result)) {
-                    seen[i] = history.values().asLong(result);
-                    reads.set(i);
-                }
-                continue;
+            Call call = part.call(i);
+            amount[i] = model.change(call);
+            remaining[i] = amount[i];
+            seen[i] = model.shownCount(call).orElse(UNSEEN);
+            if (total < 0
+                    || amount[i] < 0
+                    || amount[i] > Long.MAX_VALUE - total
+                    || (seen[i] == UNSEEN && model.step(0L, call).isEmpty())) {
+                return false;
             }
-            boolean adds = Set.of("add", "increment").contains(history.f(operation));
-            Object by = history.argument(operation);
-            added[i] = by == null ? 1 : by instanceof Long n ? n : -1;
-            if (!adds || added[i] < 0) {
-                return new Decision.Unfit("it is not only counted up");
-            }
+            total += amount[i];
         }
-        Decision broken = broken(part, added, reads, seen, budget);
-        return broken == null ? new Decision.Unfit("no bound is broken") : broken;
+        return true;
     }
 
-    private static @Nullable Decision broken(
-            Part part, long[] added, BitSet reads, long[] seen, Budget budget) {
-        int[] byReturn =
-                Part.sorted(
-                        IntStream.range(0, part.size()).filter(part::required), part::returnRank);
-        long certain = 0;
-        int returned = 0;
-        int largest = -1;
-        for (int r : reads.stream().toArray()) {
-            budget.step();
-            for (; part.returnRank(byReturn[returned]) < part.invokeRank(r); returned++) {
-                budget.step();
-                int done = byReturn[returned];
-                certain = sum(certain, added[done]);
-                largest = largest < 0 || seen[done] > seen[largest] ? done : largest;
-            }
-            if (largest >= 0 && seen[largest] > seen[r]) {
-                return part.violated("", largest, r);
-            }
-            if (certain > seen[r]) {
-                return tooLittle(part, added, r, seen[r], Arrays.copyOf(byReturn, returned));
-            }
-        }
-        // A read that is too large needs no others to prove it.
-        long possible = 0;
+    private long countBefore(int observer) {
+        return seen[observer] < amount[observer] ? -1 : seen[observer] - amount[observer];
+    }
+
+    private Decision sweep() {
         int invoked = 0;
-        for (int r : Part.sorted(reads.stream(), part::returnRank)) {
-            while (invoked < part.size() && part.invokeRank(invoked) < part.returnRank(r)) {
-                possible = sum(possible, added[invoked++]);
+        for (int due :
+                Part.sorted(
+                        IntStream.range(0, part.size()).filter(part::required), part::returnRank)) {
+            for (;
+                    invoked < part.size() && part.invokeRank(invoked) < part.returnRank(due);
+                    invoked++) {
+                invoke(invoked);
             }
-            if (seen[r] > possible) {
-                return part.violated("", r);
+            while (!placed.get(due)) {
+                budget.step();
+                if ((seen[due] != UNSEEN && countBefore(due) < count) || !advance()) {
+                    return brokenBound(due);
+                }
             }
         }
-        return null;
+        return hasSplitAnAddition
+                ? new Decision.Unfit("no bound is broken")
+                : new Decision.Linearizable(order.build().toArray());
     }
 
-    /// The fewest additions before a read that bring more than it saw.
-    private static Decision tooLittle(Part part, long[] added, int read, long seen, int[] before) {
-        List<Integer> core = new ArrayList<>(List.of(read));
-        Iterator<Integer> largestFirst =
-                Arrays.stream(before)
-                        .boxed()
-                        .sorted(Comparator.comparingLong(i -> -added[i]))
-                        .iterator();
-        for (long sum = 0; sum <= seen; sum = sum(sum, added[core.getLast()])) {
-            core.add(largestFirst.next());
+    private void invoke(int i) {
+        if (amount[i] == 0 && !part.required(i)) {
+            return;
         }
-        return part.violated("", core);
+        if (seen[i] != UNSEEN) {
+            observers.add(i);
+        } else if (amount[i] > 0) {
+            additions.add(i);
+        } else {
+            place(i);
+        }
     }
 
-    /// Sums that overflow are replaced by the largest number.
-    private static long sum(long a, long b) {
-        return a > Long.MAX_VALUE - b ? Long.MAX_VALUE : a + b;
+    /// Places an observer that fits, or else raises the count, but not beyond the next observer. False if nothing can raise it.
+    private boolean advance() {
+        long gap = observers.isEmpty() ? Long.MAX_VALUE : countBefore(observers.element()) - count;
+        if (gap <= 0) {
+            // One that the count has passed is reported when it returns.
+            int observer = observers.remove();
+            if (gap == 0) {
+                count = seen[observer];
+                place(observer);
+            }
+            return true;
+        }
+        if (additions.isEmpty()) {
+            return false;
+        }
+        int addition = additions.element();
+        long added = Math.min(gap, remaining[addition]);
+        count += added;
+        remaining[addition] -= added;
+        if (remaining[addition] == 0) {
+            place(additions.remove());
+        } else {
+            hasSplitAnAddition = true;
+        }
+        return true;
+    }
+
+    private void place(int i) {
+        placed.set(i);
+        order.add(part.operation(i));
+    }
+
+    /// Finds the bound that an observer breaks. There may be none if additions answer their sums.
+    private Decision brokenBound(int observer) {
+        budget.steps(part.size());
+        long possible = initial;
+        for (int i = 0; i < part.size() && part.invokeRank(i) < part.returnRank(observer); i++) {
+            possible += amount[i];
+            if (i != observer
+                    && part.required(i)
+                    && seen[i] == seen[observer]
+                    && amount[i] > 0
+                    && amount[observer] > 0) {
+                return part.violated("", i, observer);
+            }
+        }
+        return seen[observer] > possible ? part.violated("", observer) : tooLow(observer);
+    }
+
+    /// Goes back to the latest count that, with the additions since, is more than the observer saw.
+    private Decision tooLow(int observer) {
+        IntPredicate precedes = i -> part.returnRank(i) < part.invokeRank(observer);
+        int[] latestFirst =
+                Part.sorted(
+                        IntStream.range(0, observer)
+                                .filter(precedes)
+                                .filter(i -> seen[i] != UNSEEN),
+                        i -> -part.returnRank(i));
+        List<Integer> core = new ArrayList<>(List.of(observer));
+        long allowed = countBefore(observer);
+        int next = 0;
+        for (int i = observer - 1; i >= 0 && allowed >= initial; i--) {
+            for (;
+                    next < latestFirst.length
+                            && part.returnRank(latestFirst[next]) > part.invokeRank(i);
+                    next++) {
+                if (seen[latestFirst[next]] > allowed) {
+                    core.add(latestFirst[next]);
+                    return part.violated("", core);
+                }
+            }
+            if (amount[i] > 0 && precedes.test(i)) {
+                core.add(i);
+                allowed -= amount[i];
+            }
+        }
+        return allowed < initial
+                ? part.violated("", core)
+                : new Decision.Unfit("no bound is broken");
     }
 }

@@ -12,7 +12,8 @@ public sealed interface Decision {
     /// The part has no order.
     ///
     /// @param sentence the evidence in words; empty if the core says it best
-    /// @param core operations that no order can contain, whatever all others did, as few as the engine knows; empty for all
+    /// @param core operations that no order can contain, whatever all others did, as few as the engine knows; empty for all.
+    /// A bank may have a [BankWindow] instead
     record NotLinearizable(String sentence, int[] core) implements Decision {
         /// Without evidence.
         NotLinearizable() {

@@ -3,6 +3,7 @@ package dev.ordeal.checker.linear;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.model.AppendList;
+import dev.ordeal.checker.model.Bank;
 import dev.ordeal.checker.model.Counter;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Mutex;
@@ -35,6 +36,15 @@ final class Engines {
     /// A baseline for comparison, which is asked only by its name, or beside the search.
     static final Engine PORCUPINE =
             new Engine("porcupine", NO_SEARCH, Engines::any, 0, Porcupine::decide);
+
+    /// Its evidence is not a core, but a window of the history: see [BankWindow].
+    static final Engine BANK =
+            new Engine(
+                    "bank-reads",
+                    "the transfers between reads are searched",
+                    Bank.class::isInstance,
+                    100,
+                    BankReads::decide);
 
     /// Those without a general search, in the order in which they are asked.
     static final List<Engine> SPECIAL =
@@ -91,9 +101,10 @@ final class Engines {
                     new Engine(
                             "counter-bounds",
                             NO_SEARCH,
-                            model -> model instanceof Counter counter && counter.initial() == 0,
+                            Counter.class::isInstance,
                             80,
-                            CounterBounds::decide));
+                            CounterBounds::decide),
+                    BANK);
 
     /// For deciding: where the search is lost, Porcupine's may not be.
     static final List<Engine> ALL = with(SideBySide.of(SEARCH, PORCUPINE));

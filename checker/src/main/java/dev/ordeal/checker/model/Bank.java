@@ -2,6 +2,7 @@ package dev.ordeal.checker.model;
 
 import static dev.ordeal.checker.model.OwnModel.only;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Result;
 import java.util.HashMap;
 import java.util.List;
@@ -127,17 +128,29 @@ public record Bank(String name, Bank.Accounts initial, boolean overdraft)
         return only(possible, new Accounts(true, seen));
     }
 
-    private Optional<Accounts> transferred(Accounts state, Call call) {
-        Object given = call.argument();
-        if (!(given instanceof Map<?, ?> order)
-                || !(order.get("amount") instanceof Long amount)
-                || order.get("from") == null
-                || order.get("to") == null) {
-            throw new IllegalArgumentException(
-                    "a transfer needs {\"from\": …, \"to\": …, \"amount\": …}, but has " + given);
+    /// The argument of a `transfer`.
+    @Internal
+    public record Transfer(String from, String to, long amount) {
+        public static Transfer of(Call call) {
+            Object given = call.argument();
+            if (!(given instanceof Map<?, ?> order)
+                    || !(order.get("amount") instanceof Long amount)
+                    || order.get("from") == null
+                    || order.get("to") == null) {
+                throw new IllegalArgumentException(
+                        "a transfer needs {\"from\": …, \"to\": …, \"amount\": …}, but has "
+                                + given);
+            }
+            return new Transfer(
+                    String.valueOf(order.get("from")), String.valueOf(order.get("to")), amount);
         }
-        String from = String.valueOf(order.get("from"));
-        String to = String.valueOf(order.get("to"));
+    }
+
+    private Optional<Accounts> transferred(Accounts state, Call call) {
+        Transfer transfer = Transfer.of(call);
+        String from = transfer.from;
+        String to = transfer.to;
+        long amount = transfer.amount;
         SharedMap<String, Long> before = state.shared();
         long rest = Objects.requireNonNullElse(before.get(from), 0L) - amount;
         SharedMap<String, Long> debited = before.with(from, rest);

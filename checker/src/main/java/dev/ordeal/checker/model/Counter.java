@@ -2,6 +2,8 @@ package dev.ordeal.checker.model;
 
 import static dev.ordeal.checker.model.OwnModel.only;
 
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.history.Result;
 import java.util.Optional;
 
 /// A number, initially 0 by default. `add` adds its argument, `increment` and `decrement` change it by the argument or by one,
@@ -37,11 +39,24 @@ public record Counter(String name, Long initial) implements OwnModel<Long> {
             return only(answers(call, state) || untouched, state);
         }
         long next = state + change(call);
-        boolean answers =
-                call.f().equals("add-and-get")
-                        || (call.argument() == Absent.ABSENT
-                                && Call.number(call.answer()).isPresent());
-        return only(!answers || answers(call, next), next);
+        return only(!showsCount(call) || answers(call, next), next);
+    }
+
+    private static boolean showsCount(Call call) {
+        return call.f().equals("read")
+                || call.f().equals("add-and-get")
+                || (call.argument() == Absent.ABSENT && Call.number(call.answer()).isPresent());
+    }
+
+    /// The count after a call, if its answer is one.
+    @Internal
+    public Optional<Long> shownCount(Call call) {
+        if (!(call.result() instanceof Result.Value(Object answer)) || !showsCount(call)) {
+            return Optional.empty();
+        }
+        return answer == Absent.ABSENT && call.f().equals("read")
+                ? Optional.of(0L)
+                : Call.number(answer);
     }
 
     /// Numbers may come back as texts.
@@ -49,8 +64,11 @@ public record Counter(String name, Long initial) implements OwnModel<Long> {
         return call.couldAnswer(number) || call.couldAnswer(Long.toString(number));
     }
 
-    private long change(Call call) {
+    /// What a call adds to the count.
+    @Internal
+    public long change(Call call) {
         return switch (call.f()) {
+            case "read" -> 0;
             case "add", "add-and-get", "increment" -> call.amount();
             case "decrement" -> -call.amount();
             default -> throw new UnknownOperationException(this, call.f());

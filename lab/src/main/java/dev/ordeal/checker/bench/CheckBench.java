@@ -147,7 +147,6 @@ public final class CheckBench {
                                                             1)
                                                     .history())));
         }
-        // The search cannot decide a bank in which unknown transfers are much denser.
         int unknown = Math.min(100, operations / 10_000);
         for (String store : List.of("bank", "multi-register")) {
             all.add(

@@ -40,7 +40,8 @@ class CheckBenchTest {
         return what.contains("written once")
                 ? "distinct"
                 : switch (what.replaceAll("[ ,].*", "")) {
-                    case "register", "bank", "multi-register" -> "search";
+                    case "register", "multi-register" -> "search";
+                    case "bank" -> "bank-reads";
                     case "queue" -> "distinct-queue";
                     case "stack" -> "distinct-stack";
                     case "priority-queue" -> "distinct-priority-queue";

@@ -7,6 +7,7 @@ import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.linear.RandomHistories.Calls;
 import dev.ordeal.checker.linear.RandomHistories.Shape;
+import dev.ordeal.checker.model.Bank;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
 import dev.ordeal.checker.model.Queue;
@@ -209,13 +210,15 @@ class EnginesAgreeTest {
             for (Linearizability.PartResult result :
                     Linearizability.check(history, model, Bounds.defaults())) {
                 boolean alone = parts.length == 1 ? expected : linearizable(result.part());
-                right("auto", result.part(), result.decision(), alone);
+                right(result.engine(), result.part(), result.decision(), alone);
                 if (result.decision() instanceof Decision.Linearizable(int[] order)) {
                     orders.add(order);
                 }
                 if (result.decision() instanceof Decision.NotLinearizable violated) {
                     claim(!violated.sentence().isBlank(), () -> "there is a sentence");
-                    isSmallest(violated.core());
+                    if (!isWindow(result.engine())) {
+                        isSmallest(violated.core());
+                    }
                 }
             }
             claim(
@@ -257,7 +260,12 @@ class EnginesAgreeTest {
                 }
                 case Decision.NotLinearizable(String sentence, int[] core) -> {
                     claim(!expected, () -> engine + " finds it not linearizable: " + sentence);
-                    if (core.length > 0) {
+                    if (isWindow(engine)) {
+                        claim(
+                                BankProof.holds(
+                                        history, (Bank) model, core, Bounds.defaults().start()),
+                                () -> "the window is confirmed: " + Arrays.toString(core));
+                    } else if (core.length > 0) {
                         claim(
                                 !BruteForce.linearizable(history, model, i -> contains(core, i)),
                                 () -> engine + " shows the core " + Arrays.toString(core));
@@ -267,6 +275,10 @@ class EnginesAgreeTest {
                 case Decision.Unfit unfit ->
                         claim(false, () -> engine + " is unfit: " + unfit.why());
             }
+        }
+
+        private static boolean isWindow(String engine) {
+            return engine.equals(Engines.BANK.name());
         }
 
         private void isSmallest(int[] core) {
