@@ -51,12 +51,22 @@ final class ReleasedPlansIT {
     }
 
     static void assertSameStrikesAndOperations(Path replayed, Path released) throws IOException {
+        assertSame(replayed, released, Set.of());
+    }
+
+    /// For a plan in which the build of Python decides which node fires a trigger first.
+    static void assertSameButForTriggeredNodes(Path replayed, Path released) throws IOException {
         Set<Integer> atAnyNode = new HashSet<>();
         for (JsonNode strike : plan(released).path("strikes")) {
             if (strike.hasNonNull("trigger") && !strike.path("trigger").hasNonNull("node")) {
                 atAnyNode.add(strike.path("id").asInt());
             }
         }
+        assertSame(replayed, released, atAnyNode);
+    }
+
+    private static void assertSame(Path replayed, Path released, Set<Integer> atAnyNode)
+            throws IOException {
         assertThat(strikes(replayed, atAnyNode))
                 .isNotEmpty()
                 .isEqualTo(strikes(released, atAnyNode));

@@ -52,8 +52,12 @@ final class ReleasedProjectIT {
         assertThat(ordeal("replay " + run + "/plan.json"))
                 .containsPattern(verdict)
                 .endsWith("exit code " + exitCode);
-        ReleasedPlansIT.assertSameStrikesAndOperations(
-                project().resolve("results/latest"), project().resolve(run));
+        Path replayed = project().resolve("results/latest");
+        if (run.equals("triggers")) {
+            ReleasedPlansIT.assertSameButForTriggeredNodes(replayed, project().resolve(run));
+        } else {
+            ReleasedPlansIT.assertSameStrikesAndOperations(replayed, project().resolve(run));
+        }
     }
 
     @Test
