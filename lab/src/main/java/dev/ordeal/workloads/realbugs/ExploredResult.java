@@ -40,6 +40,13 @@ public record ExploredResult(String bug, List<Hunt> faulty, @Nullable Hunt contr
         return control != null && control.found;
     }
 
+    /// Whether nothing could run, or no try of the control got a verdict.
+    public boolean undecided() {
+        return control == null
+                ? faulty.isEmpty()
+                : control.tries <= Objects.requireNonNullElse(control.undecided, 0);
+    }
+
     public String summary() {
         return "found after: " + faultyText() + "; control: " + controlText();
     }

@@ -31,6 +31,12 @@ public record Result(
         return green != null && green.violated();
     }
 
+    /// Whether the green side has no verdict, or a side could not run.
+    @JsonIgnore
+    public boolean undecided() {
+        return remark != null || (green != null && green.undecided());
+    }
+
     /// The same result, with the sides of an earlier one that did not run this time.
     Result completedBy(Result earlier) {
         return new Result(

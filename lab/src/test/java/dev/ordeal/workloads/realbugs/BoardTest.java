@@ -77,6 +77,19 @@ final class BoardTest {
     }
 
     @Test
+    void aControlWithoutAVerdictLeavesItsRowUndecided() {
+        Side silent = new Side("a", 1, List.of(), List.of(), "no answers", 1, 60, 0, "");
+        var noVerdicts = new ExploredResult.Hunt(1, false, 9, 3, List.of(), 3);
+        var oneVerdict = new ExploredResult.Hunt(1, false, 9, 3, List.of(), 2);
+
+        assertThat(new Result(BUG.id(), "", ALARM, silent, null).undecided()).isTrue();
+        assertThat(new Result(BUG.id(), "", ALARM, null, "not installed").undecided()).isTrue();
+        assertThat(new Result(BUG.id(), "", ALARM, QUIET, null).undecided()).isFalse();
+        assertThat(new ExploredResult("", List.of(), noVerdicts).undecided()).isTrue();
+        assertThat(new ExploredResult("", List.of(), oneVerdict).undecided()).isFalse();
+    }
+
+    @Test
     void joinsSidesFromSeparateRuns() {
         Result red = new Result(BUG.id(), "2026-12-18", ALARM, null, null);
         Result green = new Result(BUG.id(), "2026-12-19", null, QUIET, null);

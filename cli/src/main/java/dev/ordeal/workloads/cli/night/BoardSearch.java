@@ -33,7 +33,7 @@ final class BoardSearch {
             switch (result) {
                 case VALID -> {}
                 case VIOLATED -> addFalseAlarm(turn.campaign(), bug);
-                case UNDECIDED -> turn.warn("%s was not found", bug);
+                case UNDECIDED -> turn.warn("%s was not found, or its control is undecided", bug);
                 case BAD_ARGUMENTS, FAILED -> turn.warn("%s could not be run", bug);
             }
             turn.finishRun();

@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:every bug was found, and there was no false alarm",
             "1:a false alarm: a violation in a version or mode without the bug",
-            "2:a bug was not found, or this machine cannot run its system",
+            "2:a bug was not found, a control is undecided, or this machine cannot run its system",
             "254:bad arguments",
             "255:the tool itself failed"
         })
@@ -171,15 +171,25 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
                 || explored.stream().anyMatch(ExploredResult::alarm)) {
             return 1;
         }
+        List<String> undecided =
+                Stream.concat(
+                                now.stream().filter(Result::undecided).map(Result::bug),
+                                explored.stream()
+                                        .filter(ExploredResult::undecided)
+                                        .map(ExploredResult::bug))
+                        .toList();
+        if (!undecided.isEmpty()) {
+            out.println("undecided: " + String.join(", ", undecided));
+        }
         if (hunts == 0) {
-            return 0;
+            return undecided.isEmpty() ? 0 : 2;
         }
         long found =
                 now.stream().filter(Result::found).count()
                         + explored.stream().filter(ExploredResult::found).count();
         int hunted = now.size() + explored.size();
         out.println("%s of %s bugs found".formatted(found, hunted));
-        return found == hunted ? 0 : 2;
+        return found == hunted && undecided.isEmpty() ? 0 : 2;
     }
 
     private int install(String version) {
@@ -273,7 +283,9 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
             if (result.remark() != null) {
                 return ExitCode.FAILED;
             }
-            return hunts == 0 || result.found() ? ExitCode.VALID : ExitCode.UNDECIDED;
+            return (hunts == 0 || result.found()) && !result.undecided()
+                    ? ExitCode.VALID
+                    : ExitCode.UNDECIDED;
         }
 
         private static Duration part(Duration time, double part) {
