@@ -363,7 +363,7 @@ public final class Exploration {
         boolean isLearned = index == plans.tries() && result.cut() != Outcome.Cause.CANCELLED;
         if (!isLearned) {
             keepAnomalies(index, result);
-            if (HarmlessCause.includes(seen.cause())) {
+            if (seen.hidesNoViolation()) {
                 return;
             }
         }

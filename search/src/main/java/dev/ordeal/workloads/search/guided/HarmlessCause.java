@@ -23,7 +23,9 @@ enum HarmlessCause {
         this.stored = stored;
     }
 
+    /// An empty cause says nothing without the result of its try: see [Observation#hidesNoViolation].
     static boolean includes(String cause) {
-        return Arrays.stream(values()).anyMatch(harmless -> harmless.stored.equals(cause));
+        return !cause.isEmpty()
+                && Arrays.stream(values()).anyMatch(harmless -> harmless.stored.equals(cause));
     }
 }

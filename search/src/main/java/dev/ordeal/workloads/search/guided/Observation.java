@@ -61,7 +61,7 @@ record Observation(
                         : causeOf(sentence);
         return new Observation(
                 result,
-                cause,
+                result == ExitCode.VALID ? "" : cause,
                 sentence,
                 history.endNanos(),
                 outage(history),
@@ -71,7 +71,9 @@ record Observation(
 
     private static String causeOf(String sentence) {
         String plain = Symptoms.withoutNumbers(sentence);
-        return plain.substring(0, Math.min(plain.length(), LONGEST_CAUSE));
+        return plain.isEmpty()
+                ? "no reason was given"
+                : plain.substring(0, Math.min(plain.length(), LONGEST_CAUSE));
     }
 
     /// The same try, undecided because it may hide a violation.
@@ -112,6 +114,13 @@ record Observation(
     /// Whether this is a calibration try whose number of nodes the system does not start with.
     boolean rulesOutItsSize() {
         return result == ExitCode.UNDECIDED && has(HarmlessCause.UNSUPPORTED_SIZE);
+    }
+
+    /// Whether it is valid, or undecided for a harmless reason.
+    boolean hidesNoViolation() {
+        return result == ExitCode.VALID
+                || rulesOutItsSize()
+                || (result == ExitCode.UNDECIDED && HarmlessCause.includes(cause));
     }
 
     boolean has(HarmlessCause harmless) {

@@ -133,7 +133,7 @@ final class SearchTriage {
             Scenario unmasked = plan.ignoring(result.maskingChecks());
             Observation rest =
                     examine(unmasked, TryResult.of(unmasked, Executor.of(unmasked, interrupt)));
-            return rest.result() != ExitCode.VIOLATED && !HarmlessCause.includes(rest.cause())
+            return rest.result() != ExitCode.VIOLATED && !rest.hidesNoViolation()
                     ? rest.behindKnownBug()
                     : seen;
         }
