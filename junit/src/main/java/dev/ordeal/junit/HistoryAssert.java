@@ -106,7 +106,7 @@ public final class HistoryAssert {
 
     /// Ends the test with this message, unless the verdict is good.
     static void require(Verdict verdict, Undecided then, String message) {
-        if (verdict instanceof Verdict.Undecided && then == Undecided.ABORTS) {
+        if (verdict instanceof Verdict.Undecided && then != Undecided.FAILS) {
             throw new TestAbortedException(message);
         }
         if (!(verdict instanceof Verdict.Valid)) {

@@ -14,7 +14,7 @@ public final class Nodes {
     }
 
     /// Injects faults from now on, until the clients of [Ordeal#run(Ordeal.Step)] or the test method have ended. Then every node runs
-    /// again, and every link is open. If no fault took effect, the test is aborted.
+    /// again, and every link is open. If no fault took effect, the test fails.
     ///
     /// @param faults as `ordeal run --faults` takes them: `partition,kill:one,power`
     public Nodes faults(String faults) {

@@ -186,7 +186,7 @@ public final class Ordeal {
     }
 
     /// Injects faults into these nodes from now on, until the clients of [#run(Step)] or the test method have ended. Then every
-    /// node runs again, and every link is open. If no fault took effect, the test is aborted.
+    /// node runs again, and every link is open. If no fault took effect, the test fails.
     ///
     /// @param faults as `ordeal run --faults` takes them: `kill,pause:one,partition`
     public Ordeal chaos(String faults, ChaosNode... nodes) {

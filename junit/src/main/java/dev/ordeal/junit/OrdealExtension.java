@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.extension.ConditionEvaluationResult.enabled;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.junit.OrdealTest.Undecided;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.workloads.regression.Retest;
 import dev.ordeal.workloads.session.JudgedRun;
@@ -35,7 +36,6 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.platform.commons.JUnitException;
 import org.opentest4j.AssertionFailedError;
-import org.opentest4j.TestAbortedException;
 
 /// Runs a test once for each seed, and judges the history that its clients recorded.
 final class OrdealExtension implements TestTemplateInvocationContextProvider {
@@ -180,9 +180,10 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             }
             judge(context, file, ordeal.checks);
             if (reply.inVain()) {
-                throw new TestAbortedException(
+                String message =
                         name
-                                + ": no fault took effect, so the clients had nothing to survive: let them work longer, ordeal.time(Duration.ofSeconds(10))");
+                                + ": no fault took effect, so the clients had nothing to survive: let them work longer, ordeal.time(Duration.ofSeconds(10))";
+                HistoryAssert.require(new Verdict.Undecided(message), undecidedChaos(), message);
             }
         }
 
@@ -196,7 +197,12 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
                                 .answers(ordeal.answers.toArray(String[]::new))
                                 .reportTo(page)
                                 .judge(check);
-                decide(context, judged, judged.text().strip(), files);
+                decide(
+                        context,
+                        judged,
+                        judged.text().strip(),
+                        files,
+                        invocation.test().undecided());
             }
         }
 
@@ -214,7 +220,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
                 if (retested.answer() == Retest.Answer.COULD_NOT_TELL) {
                     HistoryAssert.require(
                             new Verdict.Undecided(sentence),
-                            invocation.test().undecided(),
+                            undecidedChaos(),
                             name + ": " + sentence);
                 }
                 context.publishReportEntry(name, sentence);
@@ -228,7 +234,12 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             String sentence =
                     (retested == null ? "" : retested.sentence() + System.lineSeparator())
                             + judged.text().strip();
-            decide(context, judged, sentence, "report:    %s%n".formatted(judged.report()));
+            decide(
+                    context,
+                    judged,
+                    sentence,
+                    "report:    %s%n".formatted(judged.report()),
+                    undecidedChaos());
         }
 
         private void requireAnythingThrown(Reply.@Nullable Thrown first) {
@@ -243,7 +254,11 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         }
 
         private void decide(
-                ExtensionContext context, JudgedRun judged, String sentence, String files) {
+                ExtensionContext context,
+                JudgedRun judged,
+                String sentence,
+                String files,
+                Undecided ifUndecided) {
             if (judged.judgement().verdict() instanceof Verdict.Valid) {
                 return;
             }
@@ -251,8 +266,14 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             publish(context);
             String all = story.isEmpty() ? sentence : sentence + System.lineSeparator() + story;
             String message = "%s: %s%n%s%s".formatted(name, all, repeated(), files);
-            HistoryAssert.require(
-                    judged.judgement().verdict(), invocation.test().undecided(), message);
+            HistoryAssert.require(judged.judgement().verdict(), ifUndecided, message);
+        }
+
+        /// An aborted test leaves the build green, so a chaos run that tested nothing is aborted only on request.
+        private Undecided undecidedChaos() {
+            return invocation.test().undecided() == Undecided.ABORTS
+                    ? Undecided.ABORTS
+                    : Undecided.FAILS;
         }
 
         private String repeated() {

@@ -43,13 +43,16 @@ public @interface OrdealTest {
     boolean races() default true;
 
     /// The result of a test if the judge cannot decide.
-    Undecided undecided() default Undecided.ABORTS;
+    Undecided undecided() default Undecided.FAILS_FOR_CHAOS;
 
     /// The possible results of a test whose history is undecided.
     enum Undecided {
         /// The test is aborted: neither passed nor failed.
         ABORTS,
         /// The test fails.
-        FAILS
+        FAILS,
+        /// The test fails if it [runs a system][Ordeal#system(java.nio.file.Path)], or if none of its faults took effect.
+        /// It is aborted if only the history of its own calls is undecided.
+        FAILS_FOR_CHAOS
     }
 }

@@ -10,7 +10,7 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 @Tag("landing")
 @Testcontainers(disabledWithoutDocker = true)
 final class RaftClusterIT {
-    @OrdealTest(seeds = 1, undecided = OrdealTest.Undecided.FAILS)
+    @OrdealTest(seeds = 1)
     void survivesPartitionsCrashesAndClockPauses(Ordeal ordeal) {
         new RaftCluster(3)
                 .testedBy(ordeal)
