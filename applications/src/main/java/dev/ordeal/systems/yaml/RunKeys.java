@@ -27,7 +27,8 @@ record RunKeys(Optional<String> cluster, Optional<LocalDate> date, Map<String, B
     }
 
     private static String cluster(Section file, String typed) {
-        String word = typed.toLowerCase(Locale.ROOT);
+        String word =
+                typed.equalsIgnoreCase("simulation") ? "virtual" : typed.toLowerCase(Locale.ROOT);
         if (!CLUSTERS.contains(word)) {
             file.problem(
                     "cluster",

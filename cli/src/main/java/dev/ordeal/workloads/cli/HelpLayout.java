@@ -3,7 +3,9 @@ package dev.ordeal.workloads.cli;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST;
 
+import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.workloads.cli.terminal.Clusters;
 import dev.ordeal.workloads.cli.terminal.CommandSource;
 import dev.ordeal.workloads.plan.RunSpec;
 import java.util.ArrayList;
@@ -63,6 +65,8 @@ enum HelpLayout {
                     "Options for the load and for Spark",
                     "--time --clients --rate --keys --timeout --master");
 
+    private static final Group RARE_IN_RUN = new Group("Options for Spark", "--master");
+
     void applyTo(CommandLine ordeal) {
         ordeal.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, this::commands);
         for (CommandLine command : ordeal.getSubcommands().values()) {
@@ -102,29 +106,51 @@ enum HelpLayout {
     }
 
     private String options(Help help, List<Group> groups, List<String> internal) {
+        String command = help.commandSpec().name();
         Map<String, OptionSpec> options = new LinkedHashMap<>();
         help.commandSpec().options().stream()
                 .filter(option -> !option.hidden())
-                .forEach(option -> options.put(option.longestName(), option));
+                .forEach(option ->
+                        options.put(
+                                option.longestName(),
+                                this == DEFAULT && command.equals("run") ? brief(option) : option));
         Function<Map<String, OptionSpec>, String> table =
                 rows -> help.optionListExcludingGroups(new ArrayList<>(rows.values()));
-        String last =
-                internalSection(
-                        OWN_SERVICE,
-                        take(options, internal),
-                        table,
-                        " " + help.commandSpec().name());
+        String last = internalSection(OWN_SERVICE, take(options, internal), table, " " + command);
+        Group rareGroup = command.equals("explore") ? RARE_IN_SEARCH : RARE_IN_RUN;
         String rare =
-                help.commandSpec().name().equals("explore")
-                        ? internalSection(
-                                RARE_IN_SEARCH.heading,
-                                take(options, RARE_IN_SEARCH.names),
+                groups.isEmpty()
+                        ? ""
+                        : internalSection(
+                                rareGroup.heading,
+                                take(options, rareGroup.names),
                                 table,
-                                " explore")
-                        : "";
+                                " " + command);
         return sections(options, groups, groups.isEmpty() ? "Options" : "Other options", table)
                 + rare
                 + last;
+    }
+
+    /// An option of `run` without the variants of faults, and without the cluster `one-jvm`.
+    private static OptionSpec brief(OptionSpec option) {
+        String[] lines = option.description();
+        return switch (option.longestName()) {
+            case "--faults" ->
+                    option.toBuilder()
+                            .description(
+                                    lines[0],
+                                    "The kinds: " + String.join(", ", Faults.kinds()) + ".",
+                                    "Their variants: ordeal help --all run")
+                            .build();
+            case "--cluster" ->
+                    option.toBuilder()
+                            .description(
+                                    Stream.of(lines)
+                                            .filter(line -> !line.startsWith(Clusters.ONE_JVM))
+                                            .toArray(String[]::new))
+                            .build();
+            default -> option;
+        };
     }
 
     private String commands(Help help) {

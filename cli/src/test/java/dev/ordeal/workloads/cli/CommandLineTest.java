@@ -5,6 +5,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.workloads.cli.run.RunCommand;
+import dev.ordeal.workloads.cli.terminal.Clusters;
 import dev.ordeal.workloads.cli.terminal.Durations;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -79,6 +80,21 @@ final class CommandLineTest {
                     .as("a line for it in the description of WORKLOAD, in RunCommand")
                     .containsPattern(" " + workload.name() + "(, [a-z-]+)*: ");
         }
+    }
+
+    @Test
+    void onlyTheCompleteHelpOfRunHasTheRareChoices() {
+        String[] rare = {"majority-ring", "--master", "one-jvm"};
+        assertThat(ordeal("run", "--help")).isZero();
+        assertThat(out.toString()).doesNotContain(rare);
+        assertThat(ordeal("help", "--all", "run")).isZero();
+        assertThat(out.toString()).contains(rare);
+    }
+
+    @Test
+    void simulationIsAnotherNameOfTheVirtualCluster() {
+        assertThat(Clusters.kind("simulation", ClusterKind.values()))
+                .isEqualTo(ClusterKind.VIRTUAL);
     }
 
     private static String resource(String name) throws IOException {

@@ -100,7 +100,8 @@ final class RunSpecOfSystemsTest {
                 .withMessageContaining("queue, register, ");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> of(new Register(), "etcd", ClusterKind.SIM))
-                .withMessage("etcd cannot be simulated: use --cluster process, netns or docker");
+                .withMessage(
+                        "etcd is not written for --cluster sim: use --cluster simulation, which runs unmodified programs");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> of(new Register(), "ectd", ClusterKind.PROCESS))
                 .withMessage(

@@ -93,7 +93,13 @@ public record RunSpec(
         /// As [#VIRTUAL], with the addresses of [#JVM].
         JVMS;
 
+        /// The manual's word for [#VIRTUAL].
+        public static final String SIMULATION = "simulation";
+
         public static Optional<ClusterKind> named(String name) {
+            if (name.equals(SIMULATION)) {
+                return Optional.of(VIRTUAL);
+            }
             return Stream.of(values()).filter(kind -> kind.toString().equals(name)).findFirst();
         }
 
@@ -300,7 +306,8 @@ public record RunSpec(
                         .formatted(known.name(), workload.name(), String.join(", ", claimed)));
         require(
                 simulable || cluster != ClusterKind.SIM,
-                known.name() + " cannot be simulated: use --cluster process, netns or docker");
+                known.name()
+                        + " is not written for --cluster sim: use --cluster simulation, which runs unmodified programs");
         require(simulable || bug == null, "--bug plants bugs in " + DEFAULT_SYSTEM + " only");
         require(simulable || fsync, "--fsync off is for " + DEFAULT_SYSTEM + " only");
     }

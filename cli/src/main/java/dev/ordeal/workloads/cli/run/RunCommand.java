@@ -240,9 +240,9 @@ public final class RunCommand extends OrdealCommand {
                 "process: as local processes.",
                 "netns: as local processes, each in its own network namespace (Linux).",
                 "docker: in containers.",
-                "attach: they are already running. This is the default for an ordeal.yaml with attach.",
+                "attach: they are already running.",
                 "sim: a deterministic simulation of a system that is written for it, as ordeal-raft is. A seed repeats the run byte for byte.",
-                "virtual: a deterministic simulation of unmodified programs, in virtual time (Linux).",
+                "simulation, or virtual: a deterministic simulation of unmodified programs (Linux).",
                 "one-jvm: the same for Java programs, all in one JVM. It is faster, but only emulates processes.",
                 "auto: whichever of the first three can inject most of the requested faults on this machine."
             })

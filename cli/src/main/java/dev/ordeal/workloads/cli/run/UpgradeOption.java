@@ -19,7 +19,7 @@ final class UpgradeOption {
             names = "--upgrade-from",
             paramLabel = "OLD",
             description =
-                    "Start the nodes on an old version, and upgrade them under load: a Git revision of your project, another ordeal.yaml, or a version of a built-in system. --faults can choose upgrade:rolling, upgrade:all or upgrade:rollback. By default, a run rolls, and a search has the first two.")
+                    "Start the nodes on an old version, and upgrade them under load: a Git revision of your project, another ordeal.yaml, or a version of a built-in system. --faults can choose upgrade:rolling, upgrade:all or upgrade:rollback. run defaults to upgrade:rolling, and explore also tries upgrade:all.")
     private @Nullable String typed;
 
     /// All runs of a command have the same commit, even if its branch moves meanwhile.

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.cli.terminal;
 
 import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import java.util.List;
 import java.util.stream.Stream;
 
 /// The words for kinds of clusters.
@@ -13,7 +14,9 @@ public final class Clusters extends Choices {
     public static final String ONE_JVM = "one-jvm";
 
     Clusters() {
-        super(() -> Stream.concat(Stream.of(AUTO), names(ClusterKind.values())).toList());
+        super(() ->
+                Stream.concat(Stream.of(AUTO, ClusterKind.SIMULATION), names(ClusterKind.values()))
+                        .toList());
     }
 
     private static Stream<String> names(ClusterKind... kinds) {
@@ -23,7 +26,7 @@ public final class Clusters extends Choices {
     /// The kind that a word means on this machine. For `jvm`, nodes are real processes where they can be: one JVM only imitates them.
     public static ClusterKind kind(String typed, ClusterKind... possible) {
         // The stored names, jvm and jvms, work too, but are not offered.
-        if (Stream.of(possible).noneMatch(kind -> kind.toString().equals(typed))) {
+        if (ClusterKind.named(typed).filter(List.of(possible)::contains).isEmpty()) {
             new Choices(() -> names(possible).toList()).require("cluster", typed);
         }
         if (typed.equals(ONE_JVM)) {
