@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 /// Copies directories into volumes with `docker cp`, through containers that never start. The original is mounted read-only. This
 /// keeps owners and modes, and needs no program in any image.
 final class EngineCopier {
+    /// In the name of each volume with a copy, after that of the project.
+    static final String INFIX = "-copy-";
+
     private static final String EMPTY_IMAGE = BuiltImages.REPOSITORY + ":empty";
     private static final int EMPTY_TAR_BYTES = 1024;
 
@@ -42,7 +45,7 @@ final class EngineCopier {
     /// @param skipped directories in it that stay empty
     /// @param required directories in it that the copy must have
     String toVolume(Path directory, List<Path> skipped, List<Path> required) throws IOException {
-        String volume = resources.name() + "-copy-" + ++copies;
+        String volume = resources.name() + INFIX + ++copies;
         var unused = DockerCommand.run(labelled(List.of("volume", "create"), List.of(volume)));
         String target =
                 container(

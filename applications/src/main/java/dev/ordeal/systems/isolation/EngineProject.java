@@ -2,6 +2,7 @@ package dev.ordeal.systems.isolation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.nemesis.cluster.Watchdog;
+import dev.ordeal.nemesis.docker.ContainerMounts;
 import dev.ordeal.nemesis.docker.EngineAddress;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.systems.compose.ProjectFiles;
@@ -48,6 +49,8 @@ public final class EngineProject {
 
     /// Null as long as nothing has been created.
     private volatile @Nullable Watchdog watchdog;
+
+    private volatile @Nullable OwnVolumes volumes;
 
     /// @throws IOException if the engine is on another machine
     public EngineProject(Request request) throws IOException {
@@ -124,6 +127,7 @@ public final class EngineProject {
         }
         announce(project, mounts, notes);
 
+        volumes = OwnVolumes.before(resources);
         watchdog = Watchdog.start(ProjectResources.class, resources.name());
         // The rewritten file has the values of .env.
         Files.createDirectory(
@@ -143,6 +147,11 @@ public final class EngineProject {
                             .formatted(request.files.getFirst(), e.lastWords()),
                     e);
         }
+    }
+
+    /// What a container of the started project mounts.
+    public List<ContainerMounts.Mount> mounts(String container) throws IOException {
+        return Objects.requireNonNull(volumes).mountsOf(container);
     }
 
     /// A misspelt name would start the service that the user meant to leave out.

@@ -3,6 +3,7 @@ package dev.ordeal.systems.yaml;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.docker.ContainerEngine;
+import dev.ordeal.nemesis.docker.ContainerMounts.Mount;
 import dev.ordeal.nemesis.docker.InContainers;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached;
@@ -92,6 +93,13 @@ class AttachedSystem extends YamlSystem implements Attached, InContainers {
     @Override
     public List<String> dataFiles(NodeId node) {
         return nodes instanceof ComposedNodes project ? project.dataFiles(node) : List.of();
+    }
+
+    @Override
+    public List<Mount> mounts(NodeId node) throws IOException {
+        return nodes instanceof ComposedNodes project
+                ? project.mounts(node)
+                : InContainers.super.mounts(node);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.ordeal.systems.yaml;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.docker.ContainerMounts.Mount;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
@@ -130,6 +131,10 @@ final class ComposedNodes extends ForeignNodes {
 
     List<String> dataFiles(NodeId node) {
         return section.dataFilesOf(service(node));
+    }
+
+    List<Mount> mounts(NodeId node) throws IOException {
+        return Objects.requireNonNull(project).mounts(container(node));
     }
 
     /// The container stays the same when it is killed and started again.

@@ -3,8 +3,6 @@ package dev.ordeal.nemesis.cluster;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.DurableFiles;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -60,12 +58,11 @@ final class Damage {
     }
 
     private void flip(NodeId node) {
-        Path folder = spec.nodeDirectory(node).resolve("data");
         try {
-            Optional<Flip> drawn = Flip.draw(lengths(folder), this::isLog, random);
+            Optional<Flip> drawn = Flip.draw(lengths(node), this::isLog, random);
             if (drawn.isPresent()) {
                 Flip flip = drawn.get();
-                byte[] bytes = Files.readAllBytes(folder.resolve(flip.file()));
+                byte[] bytes = host.read(node, flip.file());
                 host.overwrite(node, flip.file(), flip.of(bytes));
                 unread.put(node, flip);
             }
@@ -78,13 +75,14 @@ final class Damage {
         return spec.system() instanceof DurableFiles files && files.isLog(file);
     }
 
-    private static SortedMap<String, Integer> lengths(Path folder) throws IOException {
+    private SortedMap<String, Integer> lengths(NodeId node) throws IOException {
         SortedMap<String, Integer> lengths = new TreeMap<>();
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                lengths.put(file.getFileName().toString(), Math.toIntExact(Files.size(file)));
-            }
-        }
+        host.dataFiles(node)
+                .forEach((file, bytes) -> {
+                    if (!file.contains("/")) {
+                        lengths.put(file, Math.toIntExact(bytes));
+                    }
+                });
         return lengths;
     }
 

@@ -91,7 +91,10 @@ final class DamagedFiles {
         try {
             Optional<FileChange> drawn = draw(kind, node);
             if (drawn.isEmpty()) {
-                spare(node, "it has no data in " + DataFiles.of(spec.system(), node));
+                spare(
+                        node,
+                        "it has no data in %s that belongs to this run alone"
+                                .formatted(DataFiles.of(spec.system(), node)));
                 return false;
             }
             FileChange change = drawn.get();

@@ -59,7 +59,7 @@ public interface NodeHost extends Shells, AutoCloseable {
     void resume(NodeId node);
 
     /// The lengths of the regular files in the data directory of a dead node, by the paths that its
-    /// [patterns][dev.ordeal.nemesis.system.DataFiles] are matched with.
+    /// [patterns][dev.ordeal.nemesis.system.DataFiles] are matched with. It leaves out those that do not belong to the run alone.
     SortedMap<String, Long> dataFiles(NodeId node) throws IOException;
 
     /// The content of one of these files.

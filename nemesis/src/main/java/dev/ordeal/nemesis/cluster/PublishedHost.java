@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -140,7 +141,27 @@ public abstract class PublishedHost<T> implements NodeHost {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+        foreignFiles(node, lengths.keySet().stream().map(data::resolve).toList())
+                .forEach(file -> lengths.remove(data.relativize(file).toString()));
         return lengths;
+    }
+
+    /// Those of the files that do not belong to the run alone.
+    private List<Path> foreignFiles(NodeId node, List<Path> files) {
+        List<Path> foreign = new ArrayList<>();
+        runOutside(() -> {
+            try {
+                OwnFiles own = new OwnFiles(directory(node));
+                for (Path file : files) {
+                    if (!own.contains(file)) {
+                        foreign.add(file);
+                    }
+                }
+            } catch (IOException e) {
+                throw new ClusterException("the data of " + node + " cannot be read: " + e, e);
+            }
+        });
+        return foreign;
     }
 
     @Override
@@ -156,6 +177,11 @@ public abstract class PublishedHost<T> implements NodeHost {
     @Override
     public void overwrite(NodeId node, String file, byte[] bytes) {
         Path changed = dataFile(node, file);
+        if (!foreignFiles(node, List.of(changed)).isEmpty()) {
+            throw new ClusterException(
+                    changed
+                            + " now leads to a file outside of the run, so Ordeal does not change it");
+        }
         ClusterException.attempt("change " + changed, () -> Files.write(changed, bytes));
     }
 

@@ -5,6 +5,8 @@ import dev.ordeal.nemesis.helper.HelperProcess;
 import dev.ordeal.nemesis.helper.HelperProgram;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -82,21 +84,33 @@ final class CommandEngine implements ContainerEngine {
         return HelperProcess.start(command);
     }
 
-    /// The archive goes through a file, since the output of a command is read as text.
+    /// A caller that needs only the first entry can close the stream, which ends the copy.
     @Override
     public InputStream copyFrom(String container, String path) throws IOException {
-        Path archive = Files.createTempFile("ordeal-copy", ".tar");
-        try {
-            Command copy = withFile("docker cp \"$1\" - > \"$2\"", container + ":" + path, archive);
-            if (!copy.succeeded()) {
-                throw copy.said()
-                                .matches("(?s).*(Could not find the file|No such container:path).*")
-                        ? new NoSuchFileException(path)
-                        : new IOException("docker cp failed: " + copy.said());
-            }
-            return Files.newInputStream(archive);
-        } finally {
-            Files.delete(archive);
+        Process copy =
+                new ProcessBuilder(
+                                Command.detached(
+                                        List.of("docker", "cp", container + ":" + path, "-")))
+                        .start();
+        PushbackInputStream archive =
+                new PushbackInputStream(copy.getInputStream()) {
+                    @Override
+                    public void close() {
+                        copy.destroyForcibly();
+                    }
+                };
+        int first = archive.read();
+        if (first >= 0) {
+            archive.unread(first);
+            return archive;
+        }
+        try (archive) {
+            String error =
+                    new String(copy.getErrorStream().readAllBytes(), StandardCharsets.UTF_8)
+                            .strip();
+            throw error.matches("(?s).*(Could not find the file|No such container:path).*")
+                    ? new NoSuchFileException(path)
+                    : new IOException("docker cp failed: " + error);
         }
     }
 

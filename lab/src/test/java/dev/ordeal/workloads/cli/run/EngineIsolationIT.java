@@ -170,6 +170,51 @@ final class EngineIsolationIT {
                 .endsWith("exit code 0");
     }
 
+    /// Each pattern also leads to the user's files: directly, through a link, or through a mount in the run's volume.
+    @Test
+    void aFileFaultSparesWhatTheRunShares(@TempDir Path sharing) throws Exception {
+        Files.writeString(
+                sharing.resolve("compose.yaml"),
+                """
+                x-node: &node
+                  image: %s
+                  command: [sh, -c, "ln -sfn ../rows /own/link; exec perl /server.pl /own/file"]
+                  ports: ["127.0.0.1::8000"]
+                  volumes: [%2$s/image/server.pl:/server.pl:ro, /own, rows:/rows, %2$s/files:/own/files, %2$s/named:/var/run/named]
+                services: {a: *node, b: *node, c: *node}
+                volumes: {rows: {external: true, name: %3$s-rows}}
+                """
+                        .formatted(base(), project, NAME));
+        String description =
+                """
+                compose:
+                  file: compose.yaml
+                  nodes: [a, b, c]
+                  share: [volumes.rows, %1$s/files, %1$s/named]
+                  data_files: {a: %2$s, b: %2$s, c: %2$s}
+                ports: {client: 8000}
+                operations: {get: {http: GET /}}
+                """;
+        Path file = sharing.resolve("ordeal.yaml");
+        String run =
+                "run operations --faults file:flip --time 6s --rate 10 --seed 1 --system " + file;
+        Path history = project.resolve("results/latest/history.jsonl");
+
+        Files.writeString(
+                file,
+                description.formatted(
+                        project, "['/rows/*', '/own/link/*', '/own/*/log', '/run/named/*']"));
+        assertThat(ordeal(Map.of(), run)).contains("UNDECIDED");
+        assertThat(history)
+                .content()
+                .contains("that belongs to this run alone")
+                .doesNotContain("was flipped");
+
+        Files.writeString(file, description.formatted(project, "'/own/**'"));
+        assertThat(ordeal(Map.of(), run)).containsPattern("file: [1-9]");
+        assertThat(history).content().contains("of /own/file was flipped");
+    }
+
     @Test
     void anInterruptedRunLeavesNothing() throws Exception {
         Process tool = startAndAwaitAPause();
