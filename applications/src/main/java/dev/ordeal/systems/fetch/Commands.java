@@ -63,6 +63,12 @@ public final class Commands {
         }
     }
 
+    /// Like [#run], but keeps the white space at the ends of the output, which shows whether its last line is complete.
+    public static String exactOutput(List<String> command, Path folder, Duration limit)
+            throws IOException {
+        return exactOutput(new ProcessBuilder(command).redirectErrorStream(true), folder, limit);
+    }
+
     /// Runs a program whose standard output must not be mixed with its warnings.
     public static String standardOutput(List<String> command, Path folder, Duration limit)
             throws IOException {
@@ -77,12 +83,12 @@ public final class Commands {
     }
 
     private static String text(Path file) throws IOException {
-        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     }
 
     /// An indented line belongs to the one before it.
     private static String lastWords(String output) {
-        String last = output.replaceAll("\\R\\s+", " ").replaceFirst("(?s).*\n", "");
+        String last = output.strip().replaceAll("\\R\\s+", " ").replaceFirst("(?s).*\n", "");
         return last.isEmpty() ? "it printed nothing" : last;
     }
 
@@ -90,6 +96,11 @@ public final class Commands {
     ///
     /// @param program which only lacks its folder and its output
     public static String run(ProcessBuilder program, Path folder, Duration limit)
+            throws IOException {
+        return exactOutput(program, folder, limit).strip();
+    }
+
+    private static String exactOutput(ProcessBuilder program, Path folder, Duration limit)
             throws IOException {
         Path output = Files.createTempFile("ordeal-output-", ".txt");
         try {

@@ -57,7 +57,7 @@ class AttachedSystem extends YamlSystem implements Attached, InContainers {
 
     @Override
     public void begin(Consumer<String> notes) throws IOException {
-        began = Instant.now();
+        began = nodes.now();
         nodes.begin(notes);
         commands.export(nodes.hostVariables());
         if (!nodes.has("state")) {
@@ -149,14 +149,16 @@ class AttachedSystem extends YamlSystem implements Attached, InContainers {
         return lacking(nodes.has(does) && nodes.has(undoes), both + " under attach");
     }
 
+    private Map<String, String> values(NodeId node) throws IOException {
+        return Map.of(
+                "id", node.name(),
+                "n", node.name().substring(1),
+                "container", nodes.container(node),
+                "began", Long.toString(began.getEpochSecond()));
+    }
+
     private String run(String verb, NodeId node) throws IOException {
-        Map<String, String> values =
-                Map.of(
-                        "id", node.name(),
-                        "n", node.name().substring(1),
-                        "container", nodes.container(node),
-                        "began", Long.toString(began.getEpochSecond()));
-        return nodes.run(verb, values);
+        return nodes.run(verb, values(node));
     }
 
     private void run(String verb, Link link) throws IOException {
@@ -257,11 +259,7 @@ class AttachedSystem extends YamlSystem implements Attached, InContainers {
 
     @Override
     public String log(NodeId node) throws IOException {
-        if (!nodes.has("log")) {
-            return "";
-        }
-        String log = run("log", node);
-        return log.isEmpty() ? log : log + "\n";
+        return nodes.has("log") ? nodes.log(values(node)) : "";
     }
 
     @Override

@@ -56,6 +56,8 @@ final class ComposedNodes extends ForeignNodes {
         this.ports = ports;
 
         useDocker();
+        // The containers are new, and the engine's clock may differ from ours.
+        commands.put("log", List.of("docker", "logs", "{container}"));
     }
 
     @Override

@@ -1,11 +1,13 @@
 package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.Command;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.systems.fetch.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +44,11 @@ abstract class ForeignNodes {
 
     void begin(Consumer<String> notes) throws IOException {}
 
+    /// The time by which the nodes' logs are selected.
+    Instant now() {
+        return Instant.now();
+    }
+
     void end() throws IOException {}
 
     /// What the user's programs on this machine need in their environment to reach these nodes.
@@ -58,11 +65,22 @@ abstract class ForeignNodes {
         return commands.containsKey(verb);
     }
 
-    /// @throws IOException if it fails, in a sentence
-    String run(String verb, Map<String, String> values) throws IOException {
+    List<String> command(String verb, Map<String, String> values) {
         List<String> words = new ArrayList<>(Objects.requireNonNull(commands.get(verb)));
         values.forEach(
                 (name, value) -> words.replaceAll(it -> it.replace("{" + name + "}", value)));
+        return words;
+    }
+
+    /// Exactly what the command `log` prints. A kill may have left half a line at its end.
+    String log(Map<String, String> values) throws IOException {
+        List<String> words = command("log", values);
+        return Commands.exactOutput(areTemporary() ? Command.detached(words) : words, here, LIMIT);
+    }
+
+    /// @throws IOException if it fails, in a sentence
+    String run(String verb, Map<String, String> values) throws IOException {
+        List<String> words = command(verb, values);
         Duration limit = verb.equals("stop") ? STOP_LIMIT : LIMIT;
         // The user's own commands keep their terminal.
         return areTemporary()

@@ -4,7 +4,11 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
+import dev.ordeal.systems.isolation.DockerCommand;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +93,20 @@ final class RunningNodes extends ForeignNodes {
                     port,
                     port + " must be HOST:NUMBER, such as 127.0.0.1:8001, not \"" + text + "\"");
             return Optional.empty();
+        }
+    }
+
+    /// An engine in a virtual machine has a clock of its own.
+    @Override
+    Instant now() {
+        try {
+            return areContainers()
+                    ? Instant.parse(
+                            String.join(
+                                    "", DockerCommand.lines("info", "--format", "{{.SystemTime}}")))
+                    : super.now();
+        } catch (IOException | DateTimeParseException e) {
+            return super.now(); // If no engine answers, the next command reports that.
         }
     }
 

@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,15 @@ final class AttachedSystemTest {
             system.findDown(Duration.ZERO);
             assertThat(system.state(N1)).isEqualTo(State.RUNNING);
             assertThat(system.state(N2)).isEqualTo(State.DOWN);
+        }
+    }
+
+    @Test
+    void aLogShowsWhetherItsLastLineIsComplete() throws IOException {
+        AttachedSystem system = system(CLOSED, "log: [cat, \"%s/{id}\"]".formatted(folder));
+        for (String log : List.of("x=1\nx=", "x=1\nx=2\n")) {
+            Files.writeString(folder.resolve("n1"), log);
+            assertThat(system.log(N1)).isEqualTo(log);
         }
     }
 

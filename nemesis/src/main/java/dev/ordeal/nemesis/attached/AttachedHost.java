@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 /// when each node was last started.
 final class AttachedHost extends PublishedHost<String> {
     private static final long LOG_NANOS = 5_000_000_000L;
+    private static final String AFTER_LINE_BREAK = "(?<=\n)";
 
     private interface Action {
         void run() throws IOException;
@@ -374,15 +375,21 @@ final class AttachedHost extends PublishedHost<String> {
     }
 
     /// Mostly a log only grows. But it may also be rotated, begin anew with its node, or come from `tail`.
+    /// Half a line stays without its line break, so that no check takes it for a whole one.
     static String newPart(String earlier, String log) {
         if (log.startsWith(earlier)) {
             return log.substring(earlier.length());
         }
-        Set<String> known = earlier.lines().collect(Collectors.toSet());
-        return log.lines()
-                .filter(line -> !known.contains(line))
-                .map(line -> line + "\n")
-                .collect(Collectors.joining());
+        Set<String> known = Set.copyOf(List.of(earlier.split(AFTER_LINE_BREAK)));
+        String halfLine = earlier.substring(earlier.lastIndexOf('\n') + 1);
+        String added =
+                Stream.of(log.split(AFTER_LINE_BREAK))
+                        .filter(line -> !known.contains(line))
+                        .collect(Collectors.joining());
+        if (added.startsWith(halfLine)) {
+            return added.substring(halfLine.length());
+        }
+        return added.isEmpty() ? "" : "\n" + added;
     }
 
     /// Each question may be a command.

@@ -289,6 +289,14 @@ final class AttachedHostTest {
     }
 
     @Test
+    void halfALineIsNeitherCompletedNorRepeated() {
+        assertThat(AttachedHost.newPart("a\n", "a\nx=1")).isEqualTo("x=1");
+        assertThat(AttachedHost.newPart("a\nx=1", "a\nx=1start\n")).isEqualTo("start\n");
+        assertThat(AttachedHost.newPart("a\nb\nx=1", "b\nx=12\ny=")).isEqualTo("2\ny=");
+        assertThat(AttachedHost.newPart("a\nx=1", "start\n")).isEqualTo("\nstart\n");
+    }
+
+    @Test
     void noLineIsLostWhenALogIsRotated() {
         assertThat(AttachedHost.newPart("a\nb\n", "a\nb\na\n")).isEqualTo("a\n");
         assertThat(AttachedHost.newPart("a\nb\n", "b\nc\n")).isEqualTo("c\n");
