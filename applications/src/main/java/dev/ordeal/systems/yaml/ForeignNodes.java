@@ -23,6 +23,8 @@ abstract class ForeignNodes {
     /// `stop` waits for the grace period of the node.
     private static final Duration STOP_LIMIT = Duration.ofHours(1);
 
+    static final List<String> DOCKER_START = List.of("docker", "start", "{container}");
+
     final Path here;
 
     /// By verb: `kill`, `start`, …. They may have the placeholders `{id}`, `{n}`, `{container}` and `{began}`, the time at which the run
@@ -98,7 +100,7 @@ abstract class ForeignNodes {
         areContainers = true;
         commands.put("kill", List.of("docker", "kill", "--signal", "KILL", "{container}"));
         commands.put("stop", List.of("docker", "stop", "{container}"));
-        commands.put("start", List.of("docker", "start", "{container}"));
+        commands.put("start", DOCKER_START);
         commands.put("pause", List.of("docker", "pause", "{container}"));
         commands.put("resume", List.of("docker", "unpause", "{container}"));
         commands.put("log", List.of("docker", "logs", "--since", "{began}", "{container}"));

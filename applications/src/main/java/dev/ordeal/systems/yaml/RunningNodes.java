@@ -28,9 +28,11 @@ final class RunningNodes extends ForeignNodes {
 
     private final SortedMap<NodeId, SortedMap<String, Address>> addresses = new TreeMap<>();
     private final Map<NodeId, String> containers = new HashMap<>();
+    private final PendingHeals heals;
 
     RunningNodes(Section attach, Path here, List<Port> ports) {
         super(here);
+        heals = new PendingHeals(here);
         attach.require("nodes");
         attach.section("nodes")
                 .ifPresent(all -> all.keys().forEach(id -> readNode(all, id, ports)));
@@ -94,6 +96,34 @@ final class RunningNodes extends ForeignNodes {
                     port + " must be HOST:NUMBER, such as 127.0.0.1:8001, not \"" + text + "\"");
             return Optional.empty();
         }
+    }
+
+    /// These nodes outlive the run, so their faults must end even if Ordeal is killed.
+    @Override
+    String run(String verb, Map<String, String> values) throws IOException {
+        Optional<String> heal = healOf(verb).filter(this::has);
+        if (heal.isPresent()) {
+            heals.add(command(heal.get(), values));
+        }
+        String output = super.run(verb, values);
+        heals.remove(command(verb, values));
+        return output;
+    }
+
+    /// Only a container is started again. The user's own command might start a second process beside a running one.
+    private Optional<String> healOf(String verb) {
+        return switch (verb) {
+            case "pause" -> Optional.of("resume");
+            case "cut" -> Optional.of("open");
+            case "kill", "stop" ->
+                    Optional.of("start").filter(start -> DOCKER_START.equals(commands.get(start)));
+            default -> Optional.empty();
+        };
+    }
+
+    @Override
+    void end() throws IOException {
+        heals.dismiss();
     }
 
     /// An engine in a virtual machine has a clock of its own.

@@ -234,6 +234,47 @@ final class EngineIsolationIT {
     }
 
     @Test
+    void theWatchdogResumesAnAttachedContainer(@TempDir Path attached) throws Exception {
+        String container = NAME + "-attached";
+        shell(
+                "docker run -d --name %s -p 127.0.0.1::8000 %s-app perl /server.pl"
+                        .formatted(container, NAME));
+        try {
+            String port =
+                    shell("docker port " + container)
+                            .lines()
+                            .findFirst()
+                            .orElseThrow()
+                            .replaceFirst(".*:", "");
+            Path file =
+                    Files.writeString(
+                            attached.resolve("ordeal.yaml"),
+                            """
+                            attach: {nodes: {n1: {client: "127.0.0.1:%s", container: %s}}}
+                            ports: {client: 8000}
+                            operations: {get: {http: GET /}}
+                            """
+                                    .formatted(port, container));
+            Condition isPaused =
+                    () ->
+                            shell("docker inspect --format '{{.State.Paused}}' " + container)
+                                    .equals("true");
+            Process tool =
+                    start(
+                            Map.of(),
+                            "run operations --faults pause:one --pace 60s,1s --time 5m --rate 5 --system "
+                                    + file);
+            await(isPaused);
+
+            tool.destroyForcibly().waitFor();
+
+            await(() -> !isPaused.holds());
+        } finally {
+            shell("docker rm -f " + container);
+        }
+    }
+
+    @Test
     void aRunThatIsKilledWhileItStartsLeavesNothing() throws Exception {
         Process tool = start(Map.of(), LONG_RUN);
         await(() ->
