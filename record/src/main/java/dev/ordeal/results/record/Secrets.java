@@ -1,7 +1,16 @@
 package dev.ordeal.results.record;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.ordeal.results.record.CredentialPlaces.AUTH_EVENT;
+import static dev.ordeal.results.record.CredentialPlaces.DOUBTFUL_HINTS;
+import static dev.ordeal.results.record.CredentialPlaces.DOUBTFUL_PLACES;
+import static dev.ordeal.results.record.CredentialPlaces.HINTS;
+import static dev.ordeal.results.record.CredentialPlaces.KEY_PLACES;
+import static dev.ordeal.results.record.CredentialPlaces.PASSWORD;
+import static dev.ordeal.results.record.CredentialPlaces.PASSWORD_PLACES;
+import static dev.ordeal.results.record.CredentialPlaces.TOKEN;
+import static dev.ordeal.results.record.CredentialPlaces.TOKEN_PLACE;
+import static dev.ordeal.results.record.KnownValues.MIN_DISTINCTIVE;
+import static dev.ordeal.results.record.KnownValues.MIN_UNMISTAKABLE;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -9,9 +18,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.net.URLEncoder;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,9 +39,6 @@ public final class Secrets {
 
     public static final String MASK = "***";
 
-    private static final String PASSWORD = "pass(?:word|wd|phrase)|[_-]pass|[_-]pwd?|\\bpwd?(?!=/)";
-    private static final String TOKEN =
-            "secret|token|credentials?|(?:api|access|secret|private|master|signing|encryption|licen[cs]e)[_-]?key|[_-]auth|[cx]srf|jwt|session(?:_?id)?|\\bsid";
     private static final Pattern SECRET_NAME =
             Pattern.compile(
                     "(?i)((?<!by)pass|(db|root|admin)pwd?|"
@@ -78,71 +82,16 @@ public final class Secrets {
             Pattern.compile(
                     "(/[a-z][A-Za-z_.-]*)+|\\{[\\w:]+}|[0-9]{1,11}|(?i:password|secret|postgres(ql)?|mariadb|example|default|ordeal|enabled|disabled|required)");
 
-    private static final String VALUE =
-            "((?<=\")(?:[^\"\\\\]|\\\\[^\"]|(?<!\\\\)\\\\\"(?![,}]))++|(?<=')[^']++|[^\\s\"'\\\\,;&<{\\[][^\\s\"'\\\\,;&)}\\]]*+)";
-    private static final String ASSIGNED =
-            "(?:\\\\?[\"'`]?(?:=| = )|\\\\?[\"']: ?|: (?=[\"']))(?:\\\\?[\"'])?";
+    /// An env file has the line breaks of a key as escapes.
+    private static final Pattern LINE_BREAK = Pattern.compile("\\R|(\\\\r)?\\\\n");
 
-    /// Finds quickly whether one of the places below may be in a text.
-    private static final List<String> HINTS =
-            List.of(
-                    "://",
-                    "pass",
-                    "pw",
-                    "sig",
-                    "auth",
-                    "identified",
-                    "secret",
-                    "token",
-                    "credential",
-                    "key",
-                    "srf",
-                    "jwt",
-                    "session",
-                    "sid",
-                    "bearer",
-                    "p...");
+    /// The last line of a key in Base64 may be too short to be distinctive.
+    private static final Pattern SHORT_LINE = Pattern.compile("(?![a-z]+$|\\d+$)[\\w+/=-]{4,5}");
 
-    /// Group 1 of each is a password. The last two are raw messages of RESP and PostgreSQL.
-    private static final List<Pattern> PASSWORD_PLACES =
-            Stream.of(
-                            "://[^\\s:/@\"]*:([^\\s/\"]+)@",
-                            "(?i)\\b(?:http|ws)s?://([^\\s:/@\"]{8,})(?::|:\\*{3})?@",
-                            "(?i)(?:"
-                                    + PASSWORD
-                                    + ")(?:[12]|_?confirm(?:ation)?)?(?:"
-                                    + ASSIGNED
-                                    + "|: | ')"
-                                    + VALUE,
-                            "(?i)(?:identified by '|(?:requirepass|masterauth|--password) +(?:\\$\\d+ +)?|authorization: \\w+ )"
-                                    + VALUE,
-                            "^AUTH (.+)",
-                            "(?i)\\$4  auth  \\$\\d+  (.+?)(?=  \\*\\d|$)",
-                            "^p\\.{3}.(.+)")
-                    .map(Pattern::compile)
-                    .toList();
-
-    /// An event is named after the first words of its message, which may be parts of a password.
-    private static final Pattern AUTH_EVENT =
-            Pattern.compile("(send (?i:(?:hello )?auth) )[^<\"\\n]+(?= <|\")");
-
-    /// Group 1 is a token, unless it is short or a number, as a fencing token is.
-    private static final Pattern TOKEN_PLACE =
-            Pattern.compile("(?i)(?:(?:" + TOKEN + ")" + ASSIGNED + "|bearer )" + VALUE);
-
-    /// Group 1 of each is a key if it [looks random][#looksRandom]: the user of a URL, a parameter, or the end of a webhook.
-    private static final List<Pattern> KEY_PLACES =
-            Stream.of(
-                            "://([^\\s:/@\"]+)(?::|:\\*{3})?@",
-                            "(?i)[?&;](?:[\\w-]*key|sig|[\\w-]*signature|auth|appid)=([\\w%.~+/=-]+)",
-                            "(?i)://[^\\s\"]{0,100}hooks?[./][\\w./-]{0,200}/([\\w-]{20,})")
-                    .map(Pattern::compile)
-                    .toList();
-
-    private static final int MIN_DISTINCTIVE = 6;
-
-    /// From this length on, a value is also masked inside of a longer word.
-    private static final int MIN_UNMISTAKABLE = 12;
+    /// A word, or an identifier of a few words, perhaps at the end of a sentence; a small number; or a URL.
+    private static final Pattern PROSE =
+            Pattern.compile(
+                    "[A-Z]?[a-z]{1,13}([A-Z][a-z]{2,12}){0,3}[.:!?]?|[A-Z_]{1,20}|[^A-Za-z]{0,11}|[a-z]+://.*");
 
     private static final int MIN_KEY_IN_PATH = 20;
     private static final int MAX_LABEL = 100;
@@ -162,10 +111,10 @@ public final class Secrets {
     /// The places of the names that are declared secret.
     private final List<Pattern> declaredPlaces = new ArrayList<>();
 
-    /// The distinctive values by their first characters. A run can have thousands of session tokens.
-    private final Map<String, Set<String>> byPrefix = new HashMap<>();
+    private final KnownValues distinctive = new KnownValues(publicNames);
 
-    private final BitSet firstCharacters = new BitSet();
+    /// Lines of secrets that are masked only where they are a whole line.
+    private final Set<String> shortLines = new HashSet<>();
 
     /// The results of [#masked] since the last new secret. An application repeats its statements, and the findings of one run report the
     /// same traffic.
@@ -180,14 +129,7 @@ public final class Secrets {
             clearCache();
         }
         if (earlier == null && isSecret) {
-            declaredPlaces.add(
-                    Pattern.compile(
-                            "(?i)(?<![\\w-])"
-                                    + Pattern.quote(name)
-                                    + "(?:"
-                                    + ASSIGNED
-                                    + "|: )"
-                                    + VALUE));
+            declaredPlaces.addAll(CredentialPlaces.named(name));
         }
     }
 
@@ -277,27 +219,28 @@ public final class Secrets {
         }
     }
 
+    /// A log shows each line of a value separately.
     private void maskEverywhere(String value) {
-        if (value.length() < MIN_DISTINCTIVE) {
-            return;
-        }
-        String inJson = value.replace("\\", "\\\\").replace("\"", "\\\"");
-        String inRawMessage =
-                new String(value.getBytes(UTF_8), ISO_8859_1).replaceAll("[^ -~]", ".");
-        for (String form :
-                List.of(
-                        value,
-                        inJson,
-                        inRawMessage,
-                        value.replace("'", "''"),
-                        URLEncoder.encode(value, UTF_8))) {
-            firstCharacters.set(form.charAt(0));
-            if (byPrefix.computeIfAbsent(
-                            form.substring(0, MIN_DISTINCTIVE), prefix -> new HashSet<>())
-                    .add(form)) {
-                clearCache();
+        boolean isNew = distinctive.add(value);
+        for (String line :
+                LINE_BREAK
+                        .splitAsStream(value)
+                        .map(String::strip)
+                        .filter(line -> !line.equals(value))
+                        .toList()) {
+            if (isDistinctive(line)) {
+                isNew |= distinctive.add(line);
+            } else if (SHORT_LINE.matcher(line).matches()) {
+                isNew |= shortLines.add(line);
             }
         }
+        if (isNew) {
+            clearCache();
+        }
+    }
+
+    private static boolean isProse(String value) {
+        return !isDistinctive(value) || PROSE.matcher(value).matches();
     }
 
     private static boolean isDistinctive(String value) {
@@ -352,7 +295,8 @@ public final class Secrets {
         for (Pattern place : declaredPlaces) {
             text = replace(place, text, replacement);
         }
-        if (HINTS.stream().noneMatch(text.toLowerCase(Locale.ROOT)::contains)) {
+        String lowerCase = text.toLowerCase(Locale.ROOT);
+        if (HINTS.stream().noneMatch(lowerCase::contains)) {
             return text;
         }
         text = AUTH_EVENT.matcher(text).replaceAll("$1" + MASK);
@@ -365,6 +309,15 @@ public final class Secrets {
                             place,
                             text,
                             value -> looksRandom(value) ? replacement.apply(value) : value);
+        }
+        if (DOUBTFUL_HINTS.stream().anyMatch(lowerCase::contains)) {
+            for (Pattern place : DOUBTFUL_PLACES) {
+                text =
+                        replace(
+                                place,
+                                text,
+                                value -> isProse(value) ? value : replacement.apply(value));
+            }
         }
         return replace(
                 TOKEN_PLACE,
@@ -397,43 +350,8 @@ public final class Secrets {
     }
 
     private String withoutDistinctive(String text) {
-        StringBuilder masked = new StringBuilder();
-        int copied = 0;
-        for (int at = 0; at + MIN_DISTINCTIVE <= text.length(); at = Math.max(at + 1, copied)) {
-            int length = firstCharacters.get(text.charAt(at)) ? secretLength(text, at) : 0;
-            if (length > 0) {
-                masked.append(text, copied, at).append(MASK);
-                copied = at + length;
-            }
-        }
-        return copied == 0 ? text : masked.append(text, copied, text.length()).toString();
-    }
-
-    /// The length of the longest secret at an index, or of what a cut has left of it; 0 if there is none.
-    private int secretLength(String text, int at) {
-        int longest = 0;
-        for (String value :
-                byPrefix.getOrDefault(text.substring(at, at + MIN_DISTINCTIVE), Set.of())) {
-            int length = MIN_DISTINCTIVE;
-            while (text.regionMatches(at + length, value, length, 1)) {
-                length++;
-            }
-            int end = at + length;
-            boolean isCut =
-                    text.startsWith("…", end)
-                            || (end == text.length() && length >= MIN_UNMISTAKABLE);
-            boolean standsOut =
-                    length >= MIN_UNMISTAKABLE || (!isInWord(text, at - 1) && !isInWord(text, end));
-            if ((length == value.length() || isCut) && standsOut && !publicNames.contains(value)) {
-                longest = Math.max(longest, length);
-            }
-        }
-        return longest;
-    }
-
-    private static boolean isInWord(String text, int index) {
-        return index >= 0
-                && index < text.length()
-                && (Character.isLetterOrDigit(text.charAt(index)) || text.charAt(index) == '_');
+        return !shortLines.isEmpty() && shortLines.contains(text.strip())
+                ? MASK
+                : distinctive.masked(text);
     }
 }

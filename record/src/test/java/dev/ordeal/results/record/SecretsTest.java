@@ -2,6 +2,7 @@ package dev.ordeal.results.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,15 @@ final class SecretsTest {
                 "UPDATE box_order SET kind = 'box'",
                 "results/tickets/report.html",
                 "PWD=/srv/app1",
+                "invalid token: expired",
+                "bad credentials: AccessDenied.",
+                "fencing token: 1234567",
+                "closing session: 0x1000a3f2c0000",
+                "GET session:9f86d081884c7d65",
+                "INSERT INTO users (\"password\", \"created_at\", \"name\")",
+                "password::text",
+                "print(\"token:\", value)",
+                "open /etc/passwd:12",
                 "postgres://application@db/shop",
                 "GET /items?key=order-17&sort_key=created_at_descending",
                 "POST http://api:8000/webhooks/stripe/payment_intent_succeeded",
@@ -116,6 +126,80 @@ final class SecretsTest {
         secrets.addVariable(name, value);
 
         assertThat(secrets.masked("saw " + part + " today")).isEqualTo("saw " + shown + " today");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"NAME\"=>\"VALUE\", \"a\"=>1}",
+                "{:NAME => \"VALUE\"}",
+                "[[\"NAME\", \"VALUE\"], [\"id\", 1]]",
+                "user[NAME]=VALUE&a=1",
+                "Array ( [NAME] => VALUE )",
+                "{User:ann NAME:VALUE Port:1}",
+                "&{NAME:VALUE}",
+                "main.Config{NAME:\"VALUE\"}",
+                "map[Accept:[*/*] NAME:[VALUE]]",
+                "http.Header{\"NAME\":[]string{\"VALUE\"}}",
+                "Config { NAME: Some(\"VALUE\") }",
+                "{ NAME: 'VALUE' }",
+                "{b'NAME': b'VALUE'}",
+                "{'NAME': ['VALUE']}",
+                "[(b'NAME', b'VALUE')]",
+                "\"NAME\" : \"VALUE\",",
+                "{\\\"NAME\\\"=>\\\"VALUE\\\"}",
+                "Config[user=ann, NAME=VALUE]",
+                "Map(NAME -> VALUE)",
+                "{:NAME \"VALUE\"}",
+                "[{NAME,<<\"VALUE\">>}]",
+                "#{<<\"NAME\">> => <<\"VALUE\">>}",
+                "<NAME>VALUE</NAME>",
+                "NAME:   VALUE",
+                "serve --NAME VALUE --port 1",
+                "\033[36mNAME\033[0m=\033[1mVALUE\033[0m",
+                "{ NAME: \033[32m'VALUE'\033[39m }",
+                "{'Authorization': 'Basic VALUE'}",
+                "map[Authorization:[Token VALUE]]",
+                "Cookie: shop=VALUE; path=/"
+            })
+    void aLabelledValueIsMaskedInTheSyntaxOfAnyLanguage(String form) {
+        for (String name :
+                List.of("password", "DbPassword", "api_token", "X-Api-Key", "clientSecret")) {
+            String masked = form.replace("NAME", name).replace("VALUE", "***");
+            assertThat(secrets.masked(masked.replace("***", "k3Jx9vQw"))).isEqualTo(masked);
+            assertThat(secrets.masked(masked)).isEqualTo(masked);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\\/k3 <é'&\\\"\\\\9vQ+w",
+                "/k3 \\u003c\\u00e9\\u0027\\u0026\\u0022\\\\9vQ\\u002Bw",
+                "\\\\/k3 <\\\\u00e9'&\\\\\\\"\\\\\\\\9vQ+w",
+                "/k3 <\\xc3\\xa9\\'&\"\\\\9vQ+w",
+                "/k3 <\\303\\251\\'&\\\"\\\\9vQ+w",
+                "/k3 <\\u{e9}'&\\\"\\\\9vQ+w",
+                "/k3%20%3c%c3%a9'%26%22%5c9vQ%2bw",
+                "%2Fk3+%3C%C3%A9%27%26%22%5C9vQ%2Bw",
+                "&#x2F;k3 &lt;é&#39;&amp;&quot;\\9vQ+w",
+                "/k3 <é''&\"\\9vQ+w",
+                "/k3 <é'\\''&\"\\9vQ+w"
+            })
+    void aKnownValueIsMaskedWithAnyEscapes(String spelling) {
+        secrets.add("/k3 <é'&\"\\9vQ+w");
+
+        assertThat(secrets.masked("a%20\\t" + spelling + "\\n&b")).isEqualTo("a%20\\t***\\n&b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\\n"})
+    void eachLineOfAKnownValueIsMasked(String lineBreak) {
+        List<String> lines = List.of("MC4CAQAwBQYDK2VwBCIEIH", "x7Kq2mZp9Lw4Rt8Yv3Nb6a", "Aw==");
+        secrets.addVariable("SIGNING_KEY", String.join(lineBreak, lines) + lineBreak);
+
+        assertThat(lines).map(secrets::masked).containsOnly("***");
+        assertThat(secrets.masked("app | " + lines.get(1))).isEqualTo("app | ***");
     }
 
     @Test
