@@ -75,7 +75,9 @@ record TransactionCheck(String name, ConsistencyModel model, boolean lists, Keys
     /// that the consistency model itself implies. An anomaly of the second pass counts only against models that imply this order,
     /// and against no weaker one.
     private TransactionReport registers(Transactions transactions, Budget budget) {
-        TransactionReport report = readWriteRegister(transactions, keys, model, budget);
+        Budget firstPass = budget.part();
+        TransactionReport report = readWriteRegister(transactions, keys, model, firstPass);
+        firstPass.release();
         Keys implied = model.impliedKeys();
         if (implied.compareTo(keys) <= 0
                 || report.undecided().isPresent()

@@ -4,9 +4,13 @@ import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.txn.Promise.Looks;
 import dev.ordeal.checker.txn.Promise.Time;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /// Carries out the transactions of a whole history one after the other, as a database would that keeps a [Promise]. If all of them
 /// find their place, the promise was kept. It chooses by time and never goes back, so that it takes almost linear time; where it is stuck, another order
@@ -17,6 +21,9 @@ import java.util.Map;
 final class Schedule {
     /// The number of transactions that may wait while a later one goes on.
     private static final int WAITING = 2_000;
+
+    /// A transaction without an answer is tried ahead of its turn until so many later ones have begun.
+    private static final int EARLY = 200;
 
     private static final int BYTES_A_TRANSACTION = 60;
 
@@ -56,6 +63,11 @@ final class Schedule {
     private boolean inTime;
 
     private final boolean[] committed;
+
+    /// The transactions without an answer that began recently, and the first transaction that has not begun.
+    private final List<Integer> unanswered = new ArrayList<>();
+
+    private int begun;
 
     /// @param earlier transactions that are to commit before those in `later`
     Schedule(Footprints footprints, Promise promise, Ints earlier, Ints later, Budget budget) {
@@ -187,7 +199,10 @@ final class Schedule {
     int stuck() {
         while (next[size] != size) {
             inTime = true;
-            int i = nextOne();
+            int i = promise.time() == Time.REAL ? nextUnanswered() : size;
+            if (i == size) {
+                i = nextOne();
+            }
             if (i == size && promise.time() != Time.REAL) {
                 inTime = false;
                 i = nextOne();
@@ -195,10 +210,56 @@ final class Schedule {
             if (i == size) {
                 return next[size];
             }
-            next[previous[i]] = next[i];
-            previous[next[i]] = previous[i];
+            unlink(i);
         }
         return -1;
+    }
+
+    /// Goes through the whole history, and returns up to so many transactions that find no place. Each is committed by force, so
+    /// later ones that are stuck on its keys do not count.
+    Ints allStuck(int most) {
+        Ints found = new Ints();
+        BitSet spoiledKeys = new BitSet();
+        for (int i = stuck(); i >= 0 && found.size() < most; i = stuck()) {
+            if (IntStream.concat(
+                            Arrays.stream(footprints.reads[i]), Arrays.stream(footprints.writes[i]))
+                    .map(footprints::key)
+                    .noneMatch(spoiledKeys::get)) {
+                found.add(i);
+            }
+            Arrays.stream(footprints.writes[i]).map(footprints::key).forEach(spoiledKeys::set);
+            commit(i);
+            unlink(i);
+        }
+        return found;
+    }
+
+    /// The last transaction that reads a version; -1 if none does.
+    int lastReader(int version) {
+        int end = readers.start[version + 1];
+        return end == readers.start[version] ? -1 : readers.items[end - 1];
+    }
+
+    private void unlink(int i) {
+        next[previous[i]] = next[i];
+        previous[next[i]] = previous[i];
+    }
+
+    /// Commits a transaction without an answer as early as possible, and returns it, or the head of the list. Its first reader may
+    /// come much later, when its other keys hold values that it must not replace.
+    private int nextUnanswered() {
+        for (; begun < size && hasBegun(begun); begun++) {
+            if (footprints.order.committed[begun] && !footprints.t.ok(begun)) {
+                unanswered.add(begun);
+            }
+        }
+        unanswered.removeIf(i -> committed[i] || i < begun - EARLY);
+        for (int i : unanswered) {
+            if (commits(i)) {
+                return i;
+            }
+        }
+        return size;
     }
 
     /// Commits the first transaction that can, and returns it, or the head of the list.
@@ -233,6 +294,11 @@ final class Schedule {
         for (int r = 0; r < looking.size(); r += 2) {
             look(looking.get(r), looking.get(r + 1));
         }
+        commit(i);
+        return true;
+    }
+
+    private void commit(int i) {
         look(i, footprints.reads[i].length);
         for (int version : footprints.writes[i]) {
             current[footprints.key(version)] = version;
@@ -242,7 +308,6 @@ final class Schedule {
         for (int later : successors.of(i)) {
             predecessors[later]--;
         }
-        return true;
     }
 
     /// Whether the next reads of a transaction, up to this number, show the current state.

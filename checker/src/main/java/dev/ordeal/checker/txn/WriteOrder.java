@@ -75,6 +75,12 @@ final class WriteOrder {
     ///
     /// @param most how many to search at once: where that does not help, they count as without an order
     private int[] withoutOrder(int most) {
+        if (promise.time() == Promise.Time.REAL && committed.length > FIRST_MEMBERS) {
+            Optional<int[]> decided = new LocalRepairs(footprints, promise).withoutOrder();
+            if (decided.isPresent()) {
+                return decided.get();
+            }
+        }
         Ints earlier = new Ints();
         Ints later = new Ints();
         int before = -1;
