@@ -13,10 +13,13 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The state after each operation of the judge's orders: witnesses, and the longest orders of violations. It applies the model
 /// again, in O(n) steps.
 final class States {
+    private static final int MAX_ELEMENTS = 100;
+
     /// @param place the position of the operation in the order of its key, from 1
     record After(int place, String state) {}
 
@@ -68,8 +71,15 @@ final class States {
             }
             state = next.get();
             if (wanted.get(order[place])) {
-                states.put(order[place], new After(place + 1, Descriptions.value(state)));
+                states.put(order[place], new After(place + 1, describe(state)));
             }
         }
+    }
+
+    /// A set can grow for the whole run, as that of unique ids does. Printing it after each operation would take quadratic time.
+    private static String describe(Object state) {
+        return state instanceof Set<?> set && set.size() > MAX_ELEMENTS
+                ? set.size() + " elements"
+                : Descriptions.value(state);
     }
 }
