@@ -56,7 +56,7 @@ final class Assumptions {
     }
 
     static Finding check(RunRecord run) {
-        return new Assumptions(run).check();
+        return AgedKeys.addTo(new Assumptions(run).check(), run);
     }
 
     private Finding check() {

@@ -49,6 +49,7 @@ public final class SystemOrdeal {
     private int clients = RunDefaults.CLIENTS;
     private double rate = RunDefaults.RATE;
     private int keys = RunDefaults.KEYS;
+    private boolean hasFixedKeys;
     private ClusterKind cluster = RunDefaults.CLUSTER;
     private final List<String> allowed = new ArrayList<>();
     private Session.ClusterFactory clusters = LiveClusters::create;
@@ -121,6 +122,12 @@ public final class SystemOrdeal {
 
     public SystemOrdeal keys(int number) {
         keys = number;
+        return this;
+    }
+
+    /// Keeps the same keys for the whole run, however long it is.
+    public SystemOrdeal fixedKeys() {
+        hasFixedKeys = true;
         return this;
     }
 
@@ -204,7 +211,9 @@ public final class SystemOrdeal {
     }
 
     private Scenario planned(RunSpec spec, Conditions conditions) {
-        return Scenario.of(spec, conditions).with(RunPlan.of(spec, OperationMix.NONE, pace));
+        Scenario scenario =
+                Scenario.of(spec, conditions).with(RunPlan.of(spec, OperationMix.NONE, pace));
+        return hasFixedKeys ? scenario : scenario.retiringKeysIfLong();
     }
 
     private void retest(Path file, String instanceName) {

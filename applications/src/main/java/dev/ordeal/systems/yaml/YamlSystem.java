@@ -382,6 +382,11 @@ class YamlSystem extends DescribedSystem
     }
 
     @Override
+    public boolean createsKeysAtStart() {
+        return !description.load.operations.creatingKeys().isEmpty();
+    }
+
+    @Override
     public void beginRun(
             int clients,
             Supplier<List<String>> keys,

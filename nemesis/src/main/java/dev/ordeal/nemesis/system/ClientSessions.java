@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Transcript;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,12 @@ public interface ClientSessions {
             int clients,
             Supplier<List<String>> keys,
             Consumer<Map<String, @Nullable Object>> onFlow);
+
+    /// Whether only the keys that [#beginRun] was given exist.
+    @Internal
+    default boolean createsKeysAtStart() {
+        return false;
+    }
 
     /// Each request has the whole timeout, so an operation may take this many timeouts before its client counts as hanging.
     int maxTimeouts();

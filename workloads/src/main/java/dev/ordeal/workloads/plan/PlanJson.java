@@ -88,6 +88,7 @@ public final class PlanJson {
                     "hasLegacyReads",
                     "hasShortWaits",
                     "keptLogLines",
+                    "retiresKeys",
                     "plannedInVersion");
 
     /// The settings of nodes that came with version 4.

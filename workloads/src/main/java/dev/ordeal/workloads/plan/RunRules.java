@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /// expects them
 /// @param plannedInVersion the version of `plan.json` in which the plan was first stored. It stays when the plan is
 /// replayed, shrunk or stored again
+/// @param retiresKeys whether the runner replaces the planned keys by fresh ones as they age
 public record RunRules(
         List<String> ignoredChecks,
         List<String> allowedFailures,
@@ -35,7 +36,8 @@ public record RunRules(
         boolean hasLegacyReads,
         boolean hasShortWaits,
         List<String> keptLogLines,
-        int plannedInVersion) {
+        int plannedInVersion,
+        boolean retiresKeys) {
     public static final RunRules DEFAULT =
             new RunRules(List.of(), List.of(), ClusterSpec.START_TIMEOUT);
 
@@ -58,7 +60,8 @@ public record RunRules(
                 false,
                 false,
                 List.of(),
-                PlanJson.VERSION);
+                PlanJson.VERSION,
+                false);
     }
 
     /// Whether the plan is older than this version of `plan.json`, and so must run without what that version added.
@@ -78,7 +81,8 @@ public record RunRules(
                 hasLegacyReads,
                 hasShortWaits,
                 keptLogLines,
-                plannedInVersion);
+                plannedInVersion,
+                retiresKeys);
     }
 
     /// Adds failures to the allowed ones.
@@ -93,7 +97,8 @@ public record RunRules(
                 hasLegacyReads,
                 hasShortWaits,
                 keptLogLines,
-                plannedInVersion);
+                plannedInVersion,
+                retiresKeys);
     }
 
     public RunRules keepingLogLine(String pattern) {
@@ -107,7 +112,8 @@ public record RunRules(
                 hasLegacyReads,
                 hasShortWaits,
                 union(keptLogLines, List.of(pattern)),
-                plannedInVersion);
+                plannedInVersion,
+                retiresKeys);
     }
 
     public RunRules withStartTimeout(Duration timeout) {
@@ -121,7 +127,8 @@ public record RunRules(
                 hasLegacyReads,
                 hasShortWaits,
                 keptLogLines,
-                plannedInVersion);
+                plannedInVersion,
+                retiresKeys);
     }
 
     public RunRules withSettle(Duration pause) {
@@ -135,7 +142,8 @@ public record RunRules(
                 hasLegacyReads,
                 hasShortWaits,
                 keptLogLines,
-                plannedInVersion);
+                plannedInVersion,
+                retiresKeys);
     }
 
     /// The same rules with the date that the description of the system has today.
@@ -156,7 +164,8 @@ public record RunRules(
                 hasLegacyReads,
                 hasShortWaits,
                 keptLogLines,
-                plannedInVersion);
+                plannedInVersion,
+                retiresKeys);
     }
 
     RunRules withImpatience(boolean impatient) {
@@ -170,7 +179,23 @@ public record RunRules(
                 hasLegacyReads,
                 hasShortWaits,
                 keptLogLines,
-                plannedInVersion);
+                plannedInVersion,
+                retiresKeys);
+    }
+
+    RunRules retiringKeys() {
+        return new RunRules(
+                ignoredChecks,
+                allowedFailures,
+                startTimeout,
+                settle,
+                isImpatient,
+                date,
+                hasLegacyReads,
+                hasShortWaits,
+                keptLogLines,
+                plannedInVersion,
+                true);
     }
 
     private static List<String> union(List<String> first, List<String> second) {

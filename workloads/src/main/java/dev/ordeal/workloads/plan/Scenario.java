@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.simulated.Conditions;
+import dev.ordeal.workloads.workload.KeyLifetime;
 import dev.ordeal.workloads.workload.OperationMix;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +46,8 @@ public record Scenario(
         DiskKind disk,
         @Nullable Timing timing,
         RunRules rules) {
+    private static final int SHORT_RUN_SECONDS = 30;
+
     /// @throws IllegalArgumentException with a message of one line, if the plan does not fit the cluster
     public Scenario {
         deliveries = List.copyOf(deliveries);
@@ -182,6 +185,22 @@ public record Scenario(
     /// The same scenario with the date that its description has today, so that certificates which were renewed since are valid.
     public Scenario withDescribedDate() {
         return withRules(rules.withDateOf(spec));
+    }
+
+    /// The same scenario with keys that retire, if it is longer and has more operations than a default run. The user's own checks may rely
+    /// on the names of the keys, so these keep them.
+    public Scenario retiringKeysIfLong() {
+        double defaultOperations =
+                (double) RunDefaults.RATE
+                        * SHORT_RUN_SECONDS
+                        * Math.min(spec.keys(), RunDefaults.KEYS)
+                        / RunDefaults.KEYS;
+        boolean isLong =
+                spec.time().toSeconds() > SHORT_RUN_SECONDS
+                        && plan.arrivals().size() > defaultOperations;
+        boolean mayRetire =
+                KeyLifetime.of(spec.workload()).isPresent() && spec.userChecks().isEmpty();
+        return isLong && mayRetire ? withRules(rules.retiringKeys()) : this;
     }
 
     /// The same scenario with these checks ignored, too.

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// free, the operation is skipped and counted. If it waited instead, a burst would follow each pause of the cluster.
 final class Arrivals {
     private final Clients clients;
+    private final RunKeys keys;
     private final LoadTime load;
     private final RecoveryWait recoveryWait;
 
@@ -26,10 +27,12 @@ final class Arrivals {
     Arrivals(
             Scenario scenario,
             Clients clients,
+            RunKeys keys,
             LoadTime load,
             RecoveryWait recoveryWait,
             @Nullable TemplateLoad templates) {
         this.clients = clients;
+        this.keys = keys;
         this.load = load;
         this.recoveryWait = recoveryWait;
         this.templates = templates;
@@ -87,11 +90,13 @@ final class Arrivals {
         if (backoff != null && !backoff.allows(client.node(), load.nanos())) {
             return false;
         }
+        KeyRotation.Routed routed = keys.route(arrival.operation());
         clients.begin(
                 client,
-                arrival.operation(),
+                routed.operation(),
                 arrival.retries(),
                 completion -> {
+                    routed.onEnd().accept(completion);
                     if (backoff != null) {
                         backoff.note(client.node(), completion, load.nanos());
                     }

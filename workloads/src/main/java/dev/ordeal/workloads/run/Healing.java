@@ -47,6 +47,7 @@ final class Healing {
     private final Clients clients;
     private final Recorder recorder;
     private final Readiness readiness;
+    private final RunKeys keys;
     private final long healingNanos;
 
     /// The pause before the final reads.
@@ -70,6 +71,7 @@ final class Healing {
             Clients clients,
             Recorder recorder,
             Readiness readiness,
+            RunKeys keys,
             @Nullable VersionProbes versions,
             @Nullable Function<DraftHistory, List<Finding>> checkPrograms) {
         this.scenario = scenario;
@@ -81,6 +83,7 @@ final class Healing {
         this.clients = clients;
         this.recorder = recorder;
         this.readiness = readiness;
+        this.keys = keys;
         this.versions = versions;
         this.healingNanos = readiness.healingNanos();
         this.settle = Patience.settle(spec, scenario.rules());
@@ -174,7 +177,8 @@ final class Healing {
                                 : probes.awaitFinalReads(
                                         began,
                                         () -> polling.until(polling.patience(attemptNanos), reads)))
-                .thenRun(clients::giveUp);
+                .thenRun(clients::giveUp)
+                .thenCompose(read -> keys.readRetired(nodesToRead()));
     }
 
     /// Gives an application time for its queued work.
@@ -185,13 +189,20 @@ final class Healing {
                 : FinalRounds.sleep(cluster, settle);
     }
 
-    /// Every key is read several times, each time through another client, or through every node that has a client.
-    private UntilAnswered finalReads() {
-        Set<Operation> reads = new LinkedHashSet<>(scenario.plan().finalReads());
-        reads.addAll(moreReads);
+    /// Empty if any node may answer a final read.
+    private List<NodeId> nodesToRead() {
         List<NodeId> nodes =
                 new ArrayList<>(workload.readsEveryNode() ? cluster.nodes() : List.of());
         nodes.removeIf(it -> cluster.lost().contains(it) || !clients.hasClientOf(it));
+        return nodes;
+    }
+
+    /// Every key is read several times, each time through another client, or through every node that has a client.
+    private UntilAnswered finalReads() {
+        Set<Operation> planned = new LinkedHashSet<>(scenario.plan().finalReads());
+        planned.addAll(moreReads);
+        Collection<Operation> reads = keys.finalReads(planned);
+        List<NodeId> nodes = nodesToRead();
         UntilAnswered all = new UntilAnswered(workload, clients);
         int rounds =
                 workload.own().isPresent() ? 1 : FINAL_READS; // The user's may change something.

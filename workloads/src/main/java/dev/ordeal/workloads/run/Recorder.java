@@ -93,6 +93,11 @@ final class Recorder {
         recordsOperations = false;
     }
 
+    /// Call it while no operation is open.
+    void resumeRecordingOperations() {
+        recordsOperations = true;
+    }
+
     private void log(Operation operation, Consumer<HistoryLog> event) {
         if (recordsOperations) {
             boolean isOfCheck = operation.f().startsWith(DeclaredCheck.READ_PREFIX);

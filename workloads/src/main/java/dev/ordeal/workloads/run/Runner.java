@@ -69,6 +69,7 @@ public final class Runner {
     private final Rounds rounds;
     private final RecoveryWait recoveryWait;
     private final Healing healing;
+    private final RunKeys keys;
 
     /// Null unless the run has the check of compatible versions.
     private final @Nullable VersionProbes versions;
@@ -129,9 +130,17 @@ public final class Runner {
                 plan.onlyUpgrades() && spec.versionComparison().isPresent()
                         ? new VersionProbes(scenario, cluster, clients, recorder)
                         : null;
+        this.keys = new RunKeys(scenario, cluster, clients, recorder, readiness);
         this.healing =
                 new Healing(
-                        scenario, cluster, clients, recorder, readiness, versions, checkPrograms);
+                        scenario,
+                        cluster,
+                        clients,
+                        recorder,
+                        readiness,
+                        keys,
+                        versions,
+                        checkPrograms);
         if (spec.stopOnViolation()) {
             stopAtViolationOf(scenario.checks());
         }
@@ -156,6 +165,7 @@ public final class Runner {
                         .thenRun(leaders::start)
                         .thenCompose(it -> readiness.open())
                         .thenCompose(it -> readiness.awaitFirstAnswers(leaders))
+                        .thenCompose(it -> keys.prepare())
                         .exceptionally(this::startFailed));
     }
 
@@ -304,6 +314,7 @@ public final class Runner {
                 new Arrivals(
                         scenario,
                         clients,
+                        keys,
                         new LoadTime(scheduler, loadOver),
                         recoveryWait,
                         readiness.templates());

@@ -1,7 +1,9 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
+import java.util.Optional;
 
 /// A workload of lists. Clients append elements and read lists. At the end every list is read, which reveals lost or duplicated
 /// elements.
@@ -20,6 +22,12 @@ public record Append() implements OwnWorkload {
                 "lists: append unique elements, and read; at the end every list is read",
                 checks,
                 List.of(60, 20, 85));
+    }
+
+    @Internal
+    @Override
+    public Optional<KeyLifetime> keyLifetime() {
+        return Optional.of(KeyLifetime.OF_COLLECTION);
     }
 
     /// Each read returns all elements.

@@ -1,11 +1,13 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Claims;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// A workload of banks with several accounts. Clients transfer money between the accounts of a bank, and read all balances at
@@ -22,6 +24,13 @@ public record Bank() implements ReadEverywhere {
                 "bank",
                 "banks: transfer money between accounts, and read all balances; the total never changes",
                 checks);
+    }
+
+    /// There are only 60 different transfers, so a few unknown ones add up to almost any other.
+    @Internal
+    @Override
+    public Optional<KeyLifetime> keyLifetime() {
+        return Optional.of(new KeyLifetime(450, 450, Set.of(Operation.TRANSFER), 2));
     }
 
     @Override

@@ -1,7 +1,10 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// A workload of a key-value store with all its operations. Values are texts, numbers and lists. Keys are often deleted, so an
@@ -19,6 +22,14 @@ public record KeyValue() implements OwnWorkload {
                 "kv",
                 "a key-value store: read, write, compare-and-set, delete, increment and append",
                 checks);
+    }
+
+    /// Deletes and increments have no unique value, so an unknown one fits in many places.
+    @Internal
+    @Override
+    public Optional<KeyLifetime> keyLifetime() {
+        return Optional.of(
+                new KeyLifetime(450, 450, Set.of(Operation.DELETE, Operation.INCREMENT), 1));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.workload;
 
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// A workload of ours, which says in one place what it is.
@@ -17,6 +18,11 @@ interface OwnWorkload extends Workload {
     }
 
     Traits traits();
+
+    /// Empty if a long history on one key neither weakens the check nor lengthens the answers.
+    default Optional<KeyLifetime> keyLifetime() {
+        return Optional.empty();
+    }
 
     @Override
     default String name() {

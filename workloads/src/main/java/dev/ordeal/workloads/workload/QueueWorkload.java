@@ -1,11 +1,13 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Claims;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// A workload of queues. Clients enqueue unique elements, and dequeue. At the end the queues are emptied through every node,
 /// which reveals lost elements: they were acknowledged, but no client received them.
@@ -18,6 +20,13 @@ public record QueueWorkload() implements ReadEverywhere {
                 "queues: enqueue unique elements, and dequeue; at the end the queues are emptied through every node",
                 checks,
                 List.of(70, 50, 90));
+    }
+
+    /// One unknown dequeue explains any lost element.
+    @Internal
+    @Override
+    public Optional<KeyLifetime> keyLifetime() {
+        return Optional.of(new KeyLifetime(450, 450, Set.of(Operation.DEQUEUE), 1));
     }
 
     @Override

@@ -1,7 +1,9 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// A workload of independent registers. Clients read, write and compare-and-set. About half of all operations are reads,
@@ -14,6 +16,13 @@ public record Register() implements OwnWorkload {
                 "register",
                 "independent registers: read, write and compare-and-set of unique values",
                 checks);
+    }
+
+    /// Registers retire only to leave old data behind, which later writes would replace.
+    @Internal
+    @Override
+    public Optional<KeyLifetime> keyLifetime() {
+        return Optional.of(new KeyLifetime(450, KeyLifetime.UNLIMITED));
     }
 
     @Override

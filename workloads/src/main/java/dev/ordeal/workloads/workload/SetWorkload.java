@@ -1,7 +1,9 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
+import java.util.Optional;
 
 /// A workload of sets. Clients add unique elements, and read whole sets. At the end every set is read from every node, because an
 /// element may be missing on only one of them.
@@ -14,6 +16,12 @@ public record SetWorkload() implements ReadEverywhere {
                 "sets: add unique elements, and read; at the end every set is read from every node",
                 checks,
                 List.of(80, 50, 95));
+    }
+
+    @Internal
+    @Override
+    public Optional<KeyLifetime> keyLifetime() {
+        return Optional.of(KeyLifetime.OF_COLLECTION);
     }
 
     @Override

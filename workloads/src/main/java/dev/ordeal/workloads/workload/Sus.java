@@ -1,8 +1,10 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// A workload in rounds. In each round several clients declare a list of names, as successive leaders of a group would, and all
@@ -24,6 +26,12 @@ public record Sus() implements OwnWorkload {
                 "sus",
                 "rounds: several clients declare a list, one of the lists is decided, and all clients read it",
                 checks);
+    }
+
+    @Internal
+    @Override
+    public Optional<KeyLifetime> keyLifetime() {
+        return Optional.of(KeyLifetime.PLANNED);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,12 @@ public record Watch() implements ReadEverywhere {
                 "watches: every write is delivered once, in order",
                 checks,
                 List.of(90, 60, 95));
+    }
+
+    @Internal
+    @Override
+    public Optional<KeyLifetime> keyLifetime() {
+        return Optional.of(KeyLifetime.OF_COLLECTION);
     }
 
     @Override

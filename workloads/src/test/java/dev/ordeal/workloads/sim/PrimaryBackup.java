@@ -35,6 +35,12 @@ import java.util.function.Consumer;
 public final class PrimaryBackup implements SimulatedSystem, Deployment, SimulatedClient {
     static final String EARLY_ACK = "early-ack";
     static final String BACKUP_READS = "backup-reads";
+
+    /// Limits that can be planted like bugs: the client ignores the key, or changes of other keys do nothing.
+    public static final String ONE_KEY = "one-key";
+
+    public static final String THREE_KEYS = "three-keys";
+
     private static final NodeId PRIMARY = new NodeId("n1");
 
     private String bug = "";
@@ -73,7 +79,12 @@ public final class PrimaryBackup implements SimulatedSystem, Deployment, Simulat
 
     @Override
     public Object request(Operation operation) {
-        return operation;
+        boolean isFresh = !List.of("k1", "k2", "k3").contains(operation.requiredKey());
+        return switch (bug) {
+            case ONE_KEY -> new Operation(operation.f(), "k1", operation.argument());
+            case THREE_KEYS -> isFresh ? Operation.read("nothing") : operation;
+            default -> operation;
+        };
     }
 
     @Override

@@ -221,8 +221,15 @@ public final class RunCommand extends OrdealCommand {
     @Option(
             names = "--keys",
             paramLabel = "N",
-            description = "The number of keys. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "The number of keys in use at one time. In a long run of a built-in workload, fresh keys replace old ones. Default: ${DEFAULT-VALUE}.")
     private int keys = RunDefaults.KEYS;
+
+    @Option(
+            names = "--fixed-keys",
+            description =
+                    "Keep the same keys for the whole run, although unknown outcomes may then weaken the check.")
+    private boolean fixedKeys;
 
     @Option(
             names = "--timeout",
@@ -342,6 +349,9 @@ public final class RunCommand extends OrdealCommand {
         WrongArgument.when(
                 !pace.isEmpty() && !spec.faults().isEmpty() && scenario.plan().strikes().isEmpty(),
                 "no fault of --pace fits into --time: use a longer time, or shorter faults");
+        if (!fixedKeys) {
+            scenario = scenario.retiringKeysIfLong();
+        }
         return record.rules.addTo(disk.applyTo(scenario.withDisk(DiskKind.drawn(spec.seed()))));
     }
 

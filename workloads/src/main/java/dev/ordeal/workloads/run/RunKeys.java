@@ -1,0 +1,141 @@
+package dev.ordeal.workloads.run;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.ordeal.checker.AgedKeys;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.system.ClientSessions;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.workload.KeyLifetime;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The keys of a run: decides at its start whether they [retire][KeyRotation], and reads the retired ones back at its end.
+final class RunKeys {
+    /// Retired keys are read in batches. Each has the whole time limit, so that the length of the run does not matter.
+    private static final int BATCH = 100;
+
+    /// The first final reads of a plan are those of the keys with which the run tests that the cluster answers.
+    private static final int KEYS_OF_DEMANDS = 20;
+
+    private final Scenario scenario;
+    private final RunSpec spec;
+    private final Cluster cluster;
+    private final Clients clients;
+    private final Recorder recorder;
+    private final Readiness readiness;
+    private final Polling polling;
+
+    /// Null if the run keeps its keys.
+    private @Nullable KeyRotation rotation;
+
+    RunKeys(
+            Scenario scenario,
+            Cluster cluster,
+            Clients clients,
+            Recorder recorder,
+            Readiness readiness) {
+        this.scenario = scenario;
+        this.spec = scenario.spec();
+        this.cluster = cluster;
+        this.clients = clients;
+        this.recorder = recorder;
+        this.readiness = readiness;
+        this.polling = new Polling(cluster.scheduler());
+    }
+
+    /// Call it when the cluster has given its first answers.
+    CompletableFuture<Void> prepare() {
+        KeyLifetime lifetime = KeyLifetime.of(spec.workload()).orElse(null);
+        if (lifetime == null || !scenario.rules().retiresKeys()) {
+            return completedFuture(null);
+        }
+        FreshKeyTrial trial = new FreshKeyTrial(spec, clients, recorder, polling);
+        return freshKeysWork(lifetime, trial)
+                .thenCompose(work -> {
+                    if (work) {
+                        rotation = new KeyRotation(spec, lifetime, cluster.scheduler()::nanos);
+                    } else {
+                        recorder.add(AgedKeys::freshKeyFailed);
+                    }
+                    return trial.hasChangedFirstKey() ? readiness.open() : completedFuture(null);
+                });
+    }
+
+    private CompletableFuture<Boolean> freshKeysWork(KeyLifetime lifetime, FreshKeyTrial trial) {
+        // The streams of nodes would show the trial's changes, which the history lacks.
+        if (lifetime.equals(KeyLifetime.PLANNED) || spec.nodesRecordElections()) {
+            return completedFuture(true);
+        }
+        return cluster.sessions().filter(ClientSessions::createsKeysAtStart).isPresent()
+                ? completedFuture(false)
+                : trial.run();
+    }
+
+    KeyRotation.Routed route(Operation planned) {
+        return rotation == null ? new KeyRotation.Routed(planned) : rotation.route(planned);
+    }
+
+    /// The final reads of the keys that are still in use.
+    Collection<Operation> finalReads(Collection<Operation> planned) {
+        return rotation == null
+                ? planned
+                : Stream.concat(
+                                planned.stream().limit(Math.max(spec.keys(), KEYS_OF_DEMANDS)),
+                                readsOf(rotation.inUse()))
+                        .distinct()
+                        .toList();
+    }
+
+    private Stream<Operation> readsOf(List<String> keys) {
+        return keys.stream().flatMap(key -> spec.workload().finalReads(key).stream());
+    }
+
+    /// Reads each retired key, and records how far that came.
+    ///
+    /// @param nodes those that must each answer; empty: any one
+    CompletableFuture<Void> readRetired(List<NodeId> nodes) {
+        if (rotation == null) {
+            return completedFuture(null);
+        }
+        List<String> keys = rotation.retired();
+        CompletableFuture<Integer> read = completedFuture(0);
+        for (int first = 0; first < keys.size(); first += BATCH) {
+            int from = first;
+            int to = Math.min(keys.size(), from + BATCH);
+            read =
+                    read.thenCompose(count ->
+                            count < from
+                                    ? completedFuture(count)
+                                    : readBatch(keys.subList(from, to), nodes)
+                                            .thenApply(answered -> answered ? to : from));
+        }
+        return read.thenAccept(count -> {
+            clients.giveUp();
+            recorder.add(now -> AgedKeys.readBack(now, keys.size(), count));
+        });
+    }
+
+    private CompletableFuture<Boolean> readBatch(List<String> keys, List<NodeId> nodes) {
+        UntilAnswered batch = new UntilAnswered(spec.workload(), clients);
+        int client = 0;
+        for (Operation read : readsOf(keys).toList()) {
+            if (nodes.isEmpty()) {
+                batch.add(read, client++);
+            }
+            nodes.stream()
+                    .filter(node -> cluster.serves(node, read.f()))
+                    .forEach(node -> batch.add(read, node));
+        }
+        // A system may be no faster than its load.
+        long atRateNanos = (long) (1e9 * keys.size() * Math.max(1, nodes.size()) / spec.rate());
+        return polling.until(
+                polling.patience(readiness.healingNanos() + atRateNanos), batch::advance);
+    }
+}
