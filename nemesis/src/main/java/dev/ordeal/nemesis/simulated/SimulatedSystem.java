@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.simulated;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,12 @@ public interface SimulatedSystem {
 
     /// Prepares the nodes of one run, without starting them, each with this bug. An [IllegalArgumentException] refuses an unknown bug.
     Deployment deploy(Setting setting, Tuning tuning, Optional<String> bug);
+
+    /// The consistency level that it claims for a workload, if there is no [TestedSystem] that says so.
+    @Internal
+    default Optional<String> level(String workload) {
+        return Optional.empty();
+    }
 
     /// The default tuning.
     Tuning tuning();

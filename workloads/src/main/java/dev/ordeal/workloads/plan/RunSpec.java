@@ -329,7 +329,11 @@ public record RunSpec(
     public List<String> checks() {
         Optional<TestedSystem> found = KnownSystems.named(system);
         TestedSystem known = found.orElse(null);
-        Optional<String> level = found.flatMap(it -> it.claims().of(workload.name()));
+        Optional<String> level =
+                found.flatMap(it -> it.claims().of(workload.name()))
+                        .or(() ->
+                                SimulatedSystems.named(system)
+                                        .flatMap(it -> it.level(workload.name())));
         List<String> checks =
                 new ArrayList<>(level.map(workload::checks).orElseGet(workload::checks));
         if (known != null && !(known instanceof NodeEvidence)) {

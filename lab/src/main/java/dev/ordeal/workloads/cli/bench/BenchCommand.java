@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
             VirtualBench.class,
             ExploreBench.class,
             NightsBench.class,
+            HourBench.class,
             WorkBench.class
         })
 public final class BenchCommand {}
