@@ -15,7 +15,7 @@ campaigns:
     rate: 50
     clients: 60
     time: 40s
-    weight: 3
+    weight: 4
   processes:
     run: [register, append]
     cluster: process
@@ -38,4 +38,4 @@ campaigns:
     time: 40s
   seeds:                 # last, because its short runs fill whatever time is left
     sim: [register, append, sus]
-    weight: 3
+    weight: 2
