@@ -1,5 +1,5 @@
-/// How the search plans the tries of an application: a [Grid] of services, events and faults, which [Episodes] turn into plans with the
-/// durations of a [TimeScale]. All of it is pure.
+/// How the search plans the tries of an application: a [Grid] of services, events and faults, which [EpisodeDesigns] turns into plans with
+/// the durations of a [TimeScale]. All of it is pure.
 @NullMarked
 package dev.ordeal.workloads.search.application;
 
