@@ -245,7 +245,7 @@ final class RecordedRuns {
             return judged;
         }
         turn.warn(
-                "the machine was overloaded, so seed %s was repeated with --rate %s, which later runs keep",
+                "the machine was overloaded, so seed %s was repeated with --rate %s",
                 spec.seed(), rate.get());
         Judged repeated = record(plan(spec.seed()), executor);
         return isCut(repeated) ? judged : repeatIfOverloaded(repeated, executor);
