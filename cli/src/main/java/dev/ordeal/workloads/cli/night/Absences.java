@@ -21,10 +21,11 @@ record Absences(List<Night> earlier, Night tonight) {
     /// Whether the night tested for the violation at all.
     boolean tested(Sightings missed) {
         return campaign(tonight, missed)
+                .filter(campaign -> decided(campaign) > 0 && !campaign.hasDoubts())
+                // A skipped file may be the one with the bug. Seeds are tracked by
+                // awaitsRepetition.
                 .filter(campaign ->
-                        decided(campaign) > 0
-                                && !campaign.hasDoubts()
-                                && campaign.tested().skipped().isEmpty())
+                        kindOf(campaign).drawsSeeds() || campaign.tested().skipped().isEmpty())
                 .isPresent();
     }
 

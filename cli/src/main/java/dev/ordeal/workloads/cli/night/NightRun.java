@@ -109,7 +109,8 @@ final class NightRun {
                                 campaign.kind() == Campaign.Kind.RUN
                                         || violations.earlierPlanOf(bug).isEmpty())
                         .toList();
-        SeedOrder seeds = SeedOrder.of(withSeeds, Nights.firstSeed(night, shard));
+        List<String> lastSkipped = new Nights(results).lastSkipped(suite.name(), campaign.name());
+        SeedOrder seeds = SeedOrder.of(withSeeds, Nights.firstSeed(night, shard), lastSkipped);
         Turn turn =
                 new Turn(
                         campaign,
@@ -122,10 +123,7 @@ final class NightRun {
         switch (campaign.kind()) {
             case SIM -> new SimulatedRuns(violations, triage).search(turn);
             case PLANS ->
-                    new StoredPlans(violations, triage, results, out)
-                            .search(
-                                    turn,
-                                    new Nights(results).lastSkipped(suite.name(), campaign.name()));
+                    new StoredPlans(violations, triage, results, out).search(turn, lastSkipped);
             case RUN -> new RecordedRuns(turn, triage, violations, results, out).search();
             case EXPLORE ->
                     new ExploredRuns(violations, triage, results, night, shard, out).search(turn);

@@ -52,8 +52,11 @@ final class RecordedRuns {
 
     private record LeftOut() implements Result {}
 
-    /// A run that was not started, or was cancelled without a violation, because the time was over.
+    /// A run that was not started, because it would not end in time.
     private record OutOfTime() implements Result {}
+
+    /// A run that the deadline has cancelled, and that showed no violation until then.
+    private record Cut(long seed) implements Result {}
 
     private final Turn turn;
     private final NightTriage triage;
@@ -180,12 +183,12 @@ final class RecordedRuns {
             }
             Judged judged = record(plan, executor);
             if (isCut(judged)) {
-                return new OutOfTime();
+                return new Cut(seed);
             }
             return isRealTime ? repeatIfOverloaded(judged, executor) : judged;
         } catch (IOException | InterruptedException | RuntimeException e) {
             return turn.deadline().isCancelled()
-                    ? new OutOfTime()
+                    ? new Cut(seed)
                     : new Failed(plan, Failure.inOneLine(e));
         }
     }
@@ -211,11 +214,9 @@ final class RecordedRuns {
             session.directory().deleteNodeData();
         }
         if (plan.spec().cluster().isRealTime()) {
-            overhead =
-                    Duration.ofNanos(
-                            Math.max(
-                                    0,
-                                    System.nanoTime() - beganNanos - plan.spec().time().toNanos()));
+            Duration extra =
+                    Duration.ofNanos(System.nanoTime() - beganNanos).minus(plan.spec().time());
+            overhead = extra.isNegative() ? Duration.ZERO : extra;
         }
         return new Judged(plan, judged, session.directory(), command);
     }
@@ -256,10 +257,15 @@ final class RecordedRuns {
             case Judged judged -> countJudged(judged);
             case Failed failed -> countFailed(failed);
             case LeftOut leftOut -> {}
-            // After the deadline the search ends by itself, and must deliver the runs that were
-            // beside this one.
             case OutOfTime late -> {
-                return turn.deadline().isCancelled();
+                return false;
+            }
+            case Cut cut -> {
+                turn.warn(
+                        "cancelled without a verdict when the time was over: %s",
+                        command(arguments(cut.seed)));
+                // The search ends by itself, once it has delivered the runs beside this one.
+                return true;
             }
         }
         turn.finishRun();

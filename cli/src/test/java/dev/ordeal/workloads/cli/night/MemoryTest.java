@@ -237,10 +237,21 @@ final class MemoryTest {
 
     @Test
     void oldSeedsAlternateWithFreshOnes() {
-        SeedOrder seeds = new SeedOrder(List.of(1L, 2L), 100);
+        SeedOrder seeds = new SeedOrder(List.of(1L, 2L), 100, false);
 
         assertThat(LongStream.range(0, 8).map(seeds::at))
                 .containsExactly(100L, 1L, 101L, 102L, 2L, 103L, 104L, 105L);
+    }
+
+    @Test
+    void anOldSeedThatWasSkippedComesFirst() {
+        SeedOrder seeds =
+                SeedOrder.of(
+                        List.of(seen("seeds", 1, "rare")),
+                        100,
+                        List.of("ordeal run register --seed 1"));
+
+        assertThat(LongStream.range(0, 3).map(seeds::at)).containsExactly(1L, 100L, 101L);
     }
 
     @Test
