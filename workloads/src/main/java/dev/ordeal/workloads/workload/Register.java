@@ -18,11 +18,12 @@ public record Register() implements OwnWorkload {
                 checks);
     }
 
-    /// Registers retire only to leave old data behind, which later writes would replace.
+    /// A retired register leaves old data behind. None lives for ever, because a refused compare-and-set can send its
+    /// whole key to the search.
     @Internal
     @Override
     public Optional<KeyLifetime> keyLifetime() {
-        return Optional.of(new KeyLifetime(450, KeyLifetime.UNLIMITED));
+        return Optional.of(new KeyLifetime(450, 3_000));
     }
 
     @Override
