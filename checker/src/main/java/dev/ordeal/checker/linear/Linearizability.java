@@ -51,6 +51,11 @@ public final class Linearizability {
         return Engines.names();
     }
 
+    /// Whether the evidence of this engine holds whatever all other operations did. A [BankWindow] does not.
+    public static boolean provesByCores(String engine) {
+        return !engine.equals(Engines.BANK.name());
+    }
+
     /// Decides a history with the best engines for it. Parts are in the order of their first operations.
     public static List<PartResult> check(History history, Model<?> model, Bounds bounds) {
         return check(history, model, AUTO, bounds);
@@ -198,7 +203,7 @@ public final class Linearizability {
     private static PartResult explained(PartResult result, Model<?> model, Budget budget) {
         Part part = result.part;
         if (!(result.decision instanceof Decision.NotLinearizable(String sentence, int[] proof))
-                || result.engine.equals(Engines.BANK.name())) {
+                || !provesByCores(result.engine)) {
             return result;
         }
         IntStream places =

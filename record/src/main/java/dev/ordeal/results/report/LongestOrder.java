@@ -9,6 +9,7 @@ import dev.ordeal.checker.KeyResult;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Linearizability;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
@@ -45,7 +46,10 @@ record LongestOrder(String sentence, List<Step> steps, List<String> reasons) {
 
     private static boolean isSearchable(KeyResult key, Evidence piece) {
         int size = piece.operations().size();
-        return key.state() == KeyResult.State.VIOLATED && size > 0 && size <= MAX_OPERATIONS;
+        return key.state() == KeyResult.State.VIOLATED
+                && Linearizability.provesByCores(key.engine())
+                && size > 0
+                && size <= MAX_OPERATIONS;
     }
 
     private static <S> Optional<LongestOrder> search(

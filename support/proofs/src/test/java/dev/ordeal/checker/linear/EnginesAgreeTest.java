@@ -216,7 +216,7 @@ class EnginesAgreeTest {
                 }
                 if (result.decision() instanceof Decision.NotLinearizable violated) {
                     claim(!violated.sentence().isBlank(), () -> "there is a sentence");
-                    if (!isWindow(result.engine())) {
+                    if (Linearizability.provesByCores(result.engine())) {
                         isSmallest(violated.core());
                     }
                 }
@@ -260,7 +260,7 @@ class EnginesAgreeTest {
                 }
                 case Decision.NotLinearizable(String sentence, int[] core) -> {
                     claim(!expected, () -> engine + " finds it not linearizable: " + sentence);
-                    if (isWindow(engine)) {
+                    if (!Linearizability.provesByCores(engine)) {
                         claim(
                                 BankProof.holds(
                                         history, (Bank) model, core, Bounds.defaults().start()),
@@ -275,10 +275,6 @@ class EnginesAgreeTest {
                 case Decision.Unfit unfit ->
                         claim(false, () -> engine + " is unfit: " + unfit.why());
             }
-        }
-
-        private static boolean isWindow(String engine) {
-            return engine.equals(Engines.BANK.name());
         }
 
         private void isSmallest(int[] core) {
