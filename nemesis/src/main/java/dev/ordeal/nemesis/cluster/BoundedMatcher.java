@@ -75,7 +75,16 @@ final class BoundedMatcher {
         }
     }
 
+    /// A pattern sees a line as the report shows it, without colours. One that names the colour codes matches, too.
     private Optional<MatchResult> search(Pattern pattern, String line) {
+        String plain = NodeLog.withoutColours(line);
+        Optional<MatchResult> match = searchExactly(pattern, plain);
+        return match.isPresent() || plain.length() == line.length()
+                ? match
+                : searchExactly(pattern, line);
+    }
+
+    private Optional<MatchResult> searchExactly(Pattern pattern, String line) {
         long extra = givenUp.contains(pattern.pattern()) ? 0 : EXTRA_STEPS;
         Matcher matcher =
                 pattern.matcher(new CountedLine(line, STEPS_PER_CHARACTER * line.length() + extra));

@@ -7,6 +7,9 @@ import java.util.stream.IntStream;
 
 /// Chooses the lines of a node's log that messages quote.
 final class NodeLog {
+    private static final char ESCAPE = 27;
+    private static final Pattern COLOUR = Pattern.compile("\\e(?:\\[[0-9;:]*[mK]|\\(B)");
+
     private static final Pattern USAGE = Pattern.compile("(?i)usage\\b.*");
 
     /// A date, a time or a level behind spaces: some programs indent their whole log.
@@ -32,6 +35,10 @@ final class NodeLog {
     static String shown(String line) {
         String spaced = line.replace("\t", "    ");
         return spaced.length() <= MAX_LENGTH ? spaced : spaced.substring(0, MAX_LENGTH) + "…";
+    }
+
+    static String withoutColours(String line) {
+        return line.indexOf(ESCAPE) < 0 ? line : COLOUR.matcher(line).replaceAll("");
     }
 
     /// Whether a line belongs to the one before it, as a frame of a stack trace does.
