@@ -1,11 +1,30 @@
 package dev.ordeal.nemesis;
 
+import dev.ordeal.checker.api.Internal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
 /// One direction between two nodes. It carries what `from` sends to `to`, both requests and responses.
 public record Link(NodeId from, NodeId to) implements Comparable<Link> {
     public Link {
         if (from.equals(to)) {
             throw new IllegalArgumentException("a link needs two nodes, not " + from + " twice");
         }
+    }
+
+    /// Both directions between each two of these nodes.
+    @Internal
+    public static List<Link> among(Collection<NodeId> nodes) {
+        List<Link> links = new ArrayList<>();
+        for (NodeId from : nodes) {
+            for (NodeId to : nodes) {
+                if (!from.equals(to)) {
+                    links.add(new Link(from, to));
+                }
+            }
+        }
+        return links;
     }
 
     public Link reverse() {

@@ -136,6 +136,12 @@ public interface Cluster extends AutoCloseable {
     /// [#heal(Injection)], unless another injection affects the same nodes). A probe without a result counts as unexpected.
     CompletableFuture<ProbeResult> probe(Injection injection, boolean expectEffect);
 
+    /// The counters of the nodes' own [traffic][NodeHost#traffic], for the links on which the cluster can see it. In
+    /// simulated time the result is complete at once.
+    default CompletableFuture<Map<Link, Long>> traffic() {
+        return CompletableFuture.completedFuture(Map.of());
+    }
+
     /// Empty unless its nodes begin with an old version.
     @Internal
     default Optional<Deployer> deployer() {

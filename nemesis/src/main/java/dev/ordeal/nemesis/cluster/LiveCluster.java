@@ -648,6 +648,16 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
+    public CompletableFuture<Map<Link, Long>> traffic() {
+        // In a simulated network, another thread would change the schedule that stored plans
+        // repeat.
+        return host.tcp().isPresent()
+                ? CompletableFuture.completedFuture(host.traffic().orElse(Map.of()))
+                : workers.ask(() -> host.traffic().orElse(Map.of()))
+                        .exceptionally(unreadable -> Map.of());
+    }
+
+    @Override
     public Set<NodeId> lost() {
         Set<NodeId> lost = new TreeSet<>(damage.lost());
         nodes.stream().filter(spec::isAbsent).forEach(lost::add);

@@ -191,6 +191,16 @@ abstract class VirtualHost extends PublishedHost<Program> {
     }
 
     @Override
+    public Optional<Map<Link, Long>> traffic() {
+        Network net = simulation().world.net;
+        Map<Link, Long> uses = new TreeMap<>();
+        for (Link link : Link.among(started.keySet())) {
+            uses.put(link, net.uses(machine(link.from()), machine(link.to())));
+        }
+        return Optional.of(uses);
+    }
+
+    @Override
     public Optional<TcpControl> tcp() {
         return Optional.of(tcp);
     }

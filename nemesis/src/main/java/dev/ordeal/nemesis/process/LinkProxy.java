@@ -70,8 +70,13 @@ public final class LinkProxy implements AutoCloseable {
     private Set<Link> cut = Set.of();
     private Map<Link, Long> delays = Map.of();
 
+    /// The connections and bytes of the nodes on each link.
+    private final Map<Link, Long> traffic = new HashMap<>();
+
     /// Returns what it receives. It is the far end of probes, because we do not speak the protocol of every system.
     private final ServerSocketChannel echo;
+
+    private final Address echoAddress;
 
     private record Route(Link link, Address target) {}
 
@@ -84,6 +89,7 @@ public final class LinkProxy implements AutoCloseable {
     private LinkProxy(Selector selector) throws IOException {
         this.selector = selector;
         this.echo = Splice.serve(client -> Splice.pump(client, client));
+        this.echoAddress = Splice.address(echo);
     }
 
     /// Not a constant, because the start of the logging library costs more than all forwarding of a short run.
@@ -104,6 +110,7 @@ public final class LinkProxy implements AutoCloseable {
             server.configureBlocking(false);
             server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             onThread(() -> {
+                traffic.putIfAbsent(link, 0L);
                 register(server, SelectionKey.OP_ACCEPT, () -> accept(server, link, target));
             });
             routes.put(Splice.address(server), new Route(link, target));
@@ -145,7 +152,7 @@ public final class LinkProxy implements AutoCloseable {
     private synchronized Address echoDoor(Link link) throws IOException {
         Address door = echoDoors.get(link);
         if (door == null) {
-            door = listen(link, Splice.address(echo));
+            door = listen(link, echoAddress);
             echoDoors.put(link, door);
         }
         return door;
@@ -172,6 +179,16 @@ public final class LinkProxy implements AutoCloseable {
             delays = copy;
             List.copyOf(connections).forEach(Connection::changeDelay);
         });
+    }
+
+    /// For each link, a number that grows when a node uses it or tries to. Probes are not counted.
+    Map<Link, Long> traffic() {
+        Map<Link, Long> counters = new HashMap<>();
+        onThread(() -> {
+            connections.forEach(Connection::countTraffic);
+            counters.putAll(traffic);
+        });
+        return counters;
     }
 
     /// The number of connections that are established or waiting.
@@ -276,6 +293,18 @@ public final class LinkProxy implements AutoCloseable {
             this.link = link;
             this.target = target;
             this.requests = new Flow(link, near, 0, this::proceed);
+            count(link, 1);
+            count(link.reverse(), 1);
+        }
+
+        private void count(Link used, long amount) {
+            if (!target.equals(echoAddress)) {
+                traffic.merge(used, amount, Long::sum);
+            }
+        }
+
+        void countTraffic() {
+            flows().forEach(flow -> count(flow.link, flow.takeUncounted()));
         }
 
         private List<Flow> flows() {
@@ -339,11 +368,13 @@ public final class LinkProxy implements AutoCloseable {
         }
 
         private void reset() {
+            countTraffic();
             connections.remove(this);
             flows().forEach(flow -> Splice.reset(flow.source));
         }
 
         private void close() {
+            countTraffic();
             connections.remove(this);
             flows().forEach(flow -> Splice.close(flow.source));
         }
@@ -377,6 +408,8 @@ public final class LinkProxy implements AutoCloseable {
         /// False from a read that has emptied the socket until the selector reports it again.
         private boolean mayBeReadable = true;
 
+        private long uncounted;
+
         Flow(Link link, SocketChannel source, int interest, Runnable onReady) {
             this.link = link;
             this.source = source;
@@ -388,6 +421,17 @@ public final class LinkProxy implements AutoCloseable {
                                 mayBeReadable = true;
                                 onReady.run();
                             });
+        }
+
+        /// The bytes that the source has sent since this was last asked, including those that wait in front of a cut.
+        long takeUncounted() {
+            if (cut.contains(link) && source.isConnected()) {
+                mayBeReadable = true;
+                read();
+            }
+            long bytes = uncounted;
+            uncounted = 0;
+            return bytes;
         }
 
         boolean hasRoom() {
@@ -437,6 +481,7 @@ public final class LinkProxy implements AutoCloseable {
 
         /// Notes that this many bytes were added to the held ones.
         void received(int count) {
+            uncounted += Math.max(0, count);
             Long delay = delays.get(link);
             if (count > 0 && delay != null) {
                 late.add(new Late(count, System.nanoTime() + delay));

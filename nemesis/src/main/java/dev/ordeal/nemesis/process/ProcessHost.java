@@ -191,6 +191,11 @@ class ProcessHost extends LocalHost {
     }
 
     @Override
+    public Optional<Map<Link, Long>> traffic() {
+        return Optional.ofNullable(links).map(LinkProxy::traffic);
+    }
+
+    @Override
     public Set<Control> impairments() {
         return Set.of(Control.DELAY);
     }

@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.sim;
 
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.fault.Impairment;
 import dev.ordeal.nemesis.fault.Injection;
@@ -64,6 +65,13 @@ final class Network {
         return lines.computeIfAbsent(link, Line::new);
     }
 
+    /// The number of messages that were sent over each link between these nodes.
+    Map<Link, Long> traffic(List<NodeId> nodes) {
+        Map<Link, Long> sent = new TreeMap<>();
+        Link.among(nodes).forEach(link -> sent.put(link, line(link).sent));
+        return sent;
+    }
+
     final class Line {
         private final Link link;
         private boolean cut;
@@ -81,6 +89,7 @@ final class Network {
         private final List<Parcel> held = new ArrayList<>();
 
         private long lastArrival;
+        private long sent;
 
         /// The number of messages that it has taken, if anything needs their numbers.
         private int numbered;
@@ -169,6 +178,7 @@ final class Network {
         }
 
         private void send(Parcel parcel, boolean mayRepeat) {
+            sent++;
             if (cut) {
                 hold(parcel, held);
                 if (mayRepeat && repeats(random)) {

@@ -421,6 +421,11 @@ public final class SimulatedCluster implements Cluster {
     }
 
     @Override
+    public CompletableFuture<Map<Link, Long>> traffic() {
+        return CompletableFuture.completedFuture(network.traffic(ids));
+    }
+
+    @Override
     public Set<NodeId> lost() {
         Set<NodeId> lost = new TreeSet<>(ids);
         lost.removeIf(node -> node(node).whyLost().isEmpty());

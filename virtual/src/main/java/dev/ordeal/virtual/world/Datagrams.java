@@ -140,6 +140,7 @@ public final class Datagrams {
                 continue;
             }
             Link link = machines.link(here, there);
+            link.uses++;
             Message message = traffic.begin(here, from.getPort(), there, to.getPort());
             if (message != null) {
                 message.add(bytes);

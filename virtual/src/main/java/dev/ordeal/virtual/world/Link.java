@@ -18,6 +18,10 @@ final class Link {
     final SplittableRandom random;
     private final ArrayDeque<Held> held = new ArrayDeque<>();
     long usualNanos;
+
+    /// How often a program has sent something over it, or has tried to.
+    long uses;
+
     private boolean cut;
     private boolean isPartitioned;
     private boolean isUnpowered;
@@ -156,6 +160,7 @@ final class Link {
         }
 
         void carry(Node to, Runnable arrival) {
+            uses++;
             if (withheld != null) {
                 withheld.add(new Held(this, to, arrival));
                 return;

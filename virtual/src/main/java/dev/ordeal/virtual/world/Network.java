@@ -109,6 +109,11 @@ public final class Network {
         return !link(from.host, to.host).isCut();
     }
 
+    /// How often something was sent in this direction, whether or not it arrived.
+    public long uses(Node from, Node to) {
+        return link(from.host, to.host).uses;
+    }
+
     /// Whether a machine answers (`ping`).
     public boolean isReachable(Node from, InetAddress to) {
         Host here = from.host;
@@ -246,6 +251,8 @@ public final class Network {
             return;
         }
         Link back = link(there, here);
+        link(here, there).uses++;
+        back.uses++;
         Listener listener =
                 there.resolver != null && end.remote.equals(Resolver.ADDRESS)
                         ? there.resolver.listener
