@@ -1,22 +1,40 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.commit.NodeEvent;
+import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.checker.reach.Gap;
+import dev.ordeal.checker.reach.Goal;
+import dev.ordeal.checker.reach.Reach;
+import dev.ordeal.checker.reach.RequestedFault;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// Checks that a run tested anything: enough operations succeeded, also [during the load][LoadAnswers] and [around its faults][Silences],
-/// and every requested kind of fault took effect.
+/// Checks that a run tested what it was asked to: it has [reached its goal][Reach], each kind of operation succeeded, and
+/// the final reads were answered. Where a record has no goal for its answers, the [AnswerThresholds] judge them.
 final class Assumptions {
     static final String NAME = "assumptions";
+
+    /// The figures that [Judgement] reads.
+    static final String COUNTED = "counted";
+
+    static final String STOPPED_EARLY = "stoppedEarly";
 
     /// So many operations of a kind may all be lost to the faults of their episodes.
     private static final int FEW_IN_EPISODES = 5;
@@ -27,6 +45,7 @@ final class Assumptions {
     private final List<EpisodeRecord> episodes;
     private final Optional<LoadEnded> load;
     private final Optional<Overload> overload;
+    private final Optional<Reach> reach;
     private final int[] succeededByKind;
     private final int[] triedByKind;
     private int succeeded;
@@ -39,6 +58,7 @@ final class Assumptions {
         episodes = EpisodeRecord.allIn(history);
         load = history.nemesis(LoadEnded.class).findFirst();
         overload = Overload.in(history);
+        reach = reach();
         succeededByKind = new int[history.names().size()];
         triedByKind = new int[history.names().size()];
         for (int i = 0; i < history.size(); i++) {
@@ -63,7 +83,11 @@ final class Assumptions {
         if (history.size() == 0) {
             return finding(List.of("there is no operation in the history"));
         }
-        List<String> reasons = new ArrayList<>(missingFaults());
+        List<Gap> gaps = gaps();
+        List<String> reasons = new ArrayList<>(sentences(gaps));
+        if (reach.filter(it -> !it.goal().faults().isEmpty()).isEmpty()) {
+            reasons.addAll(0, missingKinds());
+        }
         if (reasons.isEmpty() && VersionChange.isUnfinished(history)) {
             reasons.add("the upgrade was not completed");
         }
@@ -73,48 +97,144 @@ final class Assumptions {
                     List.of(
                             "it was interrupted before each kind of operation and fault was tested"));
         }
-        // The simulator checks each step inside the nodes, also while they answer nobody.
-        if (run.checks().contains(Invariants.NAME)) {
+        if (isWatchedInside() && reach.isEmpty()) {
             return finding(reasons);
         }
-        FaultPeriods periods = new FaultPeriods(history);
-        LoadAnswers answers = new LoadAnswers(history, periods, checksOnlyProgress());
-        if (reasons.isEmpty()) {
-            answers.shortcoming().ifPresent(reasons::add);
-        }
-        // Each episode proves its own recovery, and a comparison of versions has no load but its
-        // own.
-        boolean onlyCompares =
-                load.filter(ended -> ended.arrivals() == 0).isPresent()
-                        && !VersionChange.allIn(history).isEmpty();
-        return episodes.isEmpty() && !onlyCompares && !answers.endsAtOutage()
-                ? finding(reasons, Silences.of(run, periods))
-                : finding(reasons);
+        Shortfall shortfall =
+                reach.filter(it -> it.goal().answers() != Goal.Answers.NOT_NEEDED).isPresent()
+                        ? withGoal(gaps, reasons)
+                        : new AnswerThresholds(run).addTo(reasons);
+        Finding finding =
+                finding(shortfall.reasons())
+                        .withWarnings(
+                                Stream.concat(shortfall.warnings().stream(), warnings().stream())
+                                        .toList());
+        return shortfall.isOnlySilence() ? finding.because(UndecidedReason.MOSTLY_SILENT) : finding;
     }
 
-    private Finding finding(List<String> otherReasons, Silences silences) {
-        List<String> reasons = new ArrayList<>();
-        if (silences.areNotable() || (overload.isPresent() && !silences.isEmpty())) {
-            reasons.add(silences.sentence());
+    /// The simulator checks each step inside the nodes, also while they answer nobody.
+    private boolean isWatchedInside() {
+        return run.checks().contains(Invariants.NAME);
+    }
+
+    private Optional<Reach> reach() {
+        // The seeds of a swarm are only judged together.
+        if (isWatchedInside()
+                && Goal.in(history).filter(goal -> goal.faults().isEmpty()).isPresent()
+                && faults.planned() > 0) {
+            return Optional.empty();
+        }
+        NavigableMap<Long, String> leaders = new TreeMap<>();
+        for (NodeStreams node : run.logged()) {
+            node.events().stream()
+                    .filter(event -> event instanceof NodeEvent.Role role && role.leads())
+                    .forEach(event ->
+                            leaders.put(
+                                    event.nanos() - run.expectations().originNanos(), node.node()));
+        }
+        return Reach.of(history, leaders);
+    }
+
+    private List<Gap> gaps() {
+        boolean isAlone = !run.expectations().faults().isEmpty();
+        return reach.map(it -> isAlone ? it.gaps() : it.gapInSeries().stream().toList())
+                .orElse(List.of());
+    }
+
+    /// Faults that lack for the same reason share a sentence.
+    private static List<String> sentences(List<Gap> gaps) {
+        Map<String, List<Gap>> byReason =
+                gaps.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Gap::sentence, LinkedHashMap::new, Collectors.toList()));
+        List<String> sentences = new ArrayList<>();
+        byReason.forEach((reason, alike) -> {
+            List<String> names =
+                    alike.stream()
+                            .map(Gap::fault)
+                            .filter(Objects::nonNull)
+                            .map(RequestedFault::name)
+                            .toList();
+            String what =
+                    alike.getFirst().cause() == Gap.Cause.NOT_FELT
+                            ? "never took effect"
+                            : "not observed by the clients";
+            sentences.add(
+                    names.isEmpty()
+                            ? reason
+                            : "%s %s requested, but %s: %s"
+                                    .formatted(
+                                            String.join(", ", names),
+                                            names.size() == 1 ? "was" : "were",
+                                            what,
+                                            reason));
+        });
+        return sentences;
+    }
+
+    private Shortfall withGoal(List<Gap> gaps, List<String> earlierReasons) {
+        List<String> reasons = new ArrayList<>(earlierReasons);
+        if (missingOperations().isEmpty()) {
+            new LoadAnswers(history, new FaultPeriods(history), /* onlyProgress= */ false)
+                    .totalFailure()
+                    .ifPresent(reasons::addFirst);
+        }
+        if (reasons.isEmpty()) {
+            missingFinalReads().ifPresent(reasons::add);
+        }
+        boolean isOnlySilence =
+                reasons.size() == 1 && gaps.size() == 1 && gaps.getFirst().fault() == null;
+        if (gaps.stream().anyMatch(gap -> gap.cause() != Gap.Cause.NOT_FELT)) {
             overload.map(Overload::sentence).ifPresent(reasons::add);
         }
-        if (!otherReasons.isEmpty()) {
-            reasons.addAll(0, otherReasons);
-            return finding(reasons);
+        return new Shortfall(reasons, List.of(), isOnlySilence);
+    }
+
+    /// The checks of described operations know their own final reads.
+    private Optional<String> missingFinalReads() {
+        if (!history.hasEnded() || !run.checks().contains(Progress.NAME)) {
+            return Optional.empty();
         }
-        if (!silences.dominate()) {
-            return finding(List.of()).withWarnings(silences.areNotable() ? reasons : List.of());
+        long finalNanos = history.enteredNanos(RunPhase.FINAL);
+        Map<Integer, Boolean> answeredByKey = new HashMap<>();
+        for (int i = history.size() - 1; i >= 0 && history.invokedNanos(i) >= finalNanos; i--) {
+            if (Operation.reads(history.f(i), history.argument(i))) {
+                answeredByKey.merge(
+                        history.keyId(i), history.outcome(i) == Outcome.OK, Boolean::logicalOr);
+            }
         }
-        if (overload.isEmpty() && faults.struck() > 1) {
-            reasons.add(
-                    "if the system needs longer to recover, leave more time between faults, as with --pace 2s,30s");
+        int unread = Collections.frequency(answeredByKey.values(), false);
+        if (unread > 0) {
+            return Optional.of(
+                    "the final reads of %s got no answer, so a lost write could be hidden"
+                            .formatted(Plural.plain(unread, "key")));
         }
-        Finding silent = finding(reasons);
-        return new Finding(
-                NAME,
-                silent.verdict(),
-                List.of(),
-                silent.details().withReason(UndecidedReason.MOSTLY_SILENT));
+        return reach.filter(it -> it.goal().needsFinalReads()).isPresent()
+                        && history.invokedNanos(history.size() - 1) < finalNanos
+                ? Optional.of("the run has no final reads, so a lost write could be hidden")
+                : Optional.empty();
+    }
+
+    private List<String> warnings() {
+        List<Reach.JudgedStrike> strikes = reach.map(Reach::strikes).orElse(List.of());
+        List<Gap> unobserved =
+                strikes.stream()
+                        .map(Reach.JudgedStrike::gap)
+                        .filter(gap -> gap != null && gap.cause() == Gap.Cause.NOT_OBSERVED)
+                        .toList();
+        boolean isNotable =
+                !run.expectations().faults().isEmpty()
+                        && 2 * unobserved.size() > strikes.size()
+                        && unobserved.size() < strikes.size();
+        return isNotable
+                ? List.of(
+                        "%s of %s strikes do not count: %s"
+                                .formatted(
+                                        unobserved.size(),
+                                        strikes.size(),
+                                        unobserved.getFirst().sentence()))
+                : List.of();
     }
 
     /// @param reasons why the run proves nothing; empty if it tested something
@@ -137,7 +257,8 @@ final class Assumptions {
         return new Finding(NAME, verdict, figures());
     }
 
-    private List<String> missingFaults() {
+    /// For plans that do not say what the user asked for, each kind of fault in them must have taken effect.
+    private List<String> missingKinds() {
         // Each episode says whether its own fault came, and one with a few requests is a test.
         if (episodes.stream().anyMatch(EpisodeRecord::reached)) {
             return List.of();
@@ -201,18 +322,15 @@ final class Assumptions {
         load.ifPresent(ended -> {
             figures.put("arrivals", ended.arrivals());
             figures.put("missedArrivals", ended.missed());
-            figures.put("stoppedEarly", ended.isEarly());
+            figures.put(STOPPED_EARLY, ended.isEarly());
         });
+        reach.map(Reach::counted)
+                .filter(counted -> !counted.isEmpty())
+                .ifPresent(counted -> figures.put(COUNTED, counted));
         if (!history.notes().isEmpty()) {
             figures.put("notes", history.notes());
         }
         return figures;
-    }
-
-    private boolean checksOnlyProgress() {
-        return run.ownChecks().isEmpty()
-                && run.checks().contains(OperationProgress.NAME)
-                && Set.of(OperationProgress.NAME, NodeFailures.NAME).containsAll(run.checks());
     }
 
     /// What a server said to a described operation of this kind: mostly its path or statement is wrong.

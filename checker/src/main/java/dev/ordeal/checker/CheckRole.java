@@ -41,6 +41,12 @@ public enum CheckRole {
         };
     }
 
+    /// Whether none of these checks looks at what an application answered.
+    public static boolean areOnlyOfProgress(List<String> checks) {
+        return checks.contains(OperationProgress.NAME)
+                && List.of(OperationProgress.NAME, NodeFailures.NAME).containsAll(checks);
+    }
+
     /// Whether each piece of its evidence may be a bug of its own.
     public boolean isIndependent() {
         return this == NODES || this == TESTS || this == USER;

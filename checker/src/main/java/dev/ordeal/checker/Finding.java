@@ -113,6 +113,10 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
         return new Finding(check, other, rules, details.withReason(null));
     }
 
+    Finding because(UndecidedReason reason) {
+        return new Finding(check, verdict, rules, details.withReason(reason));
+    }
+
     boolean isViolated() {
         return verdict instanceof Verdict.Violated;
     }

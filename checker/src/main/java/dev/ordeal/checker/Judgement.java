@@ -4,7 +4,10 @@ import dev.ordeal.checker.api.Internal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The results of all checks of a record.
 public record Judgement(List<Finding> findings) {
@@ -43,6 +46,31 @@ public record Judgement(List<Finding> findings) {
                 .anyMatch(finding ->
                         finding.check().equals(NodeFailures.NAME)
                                 && !NodeFailures.isOnlyLogged(finding));
+    }
+
+    /// For each entry of `--faults`, the number of strikes that counted; empty if the record does not have the entries.
+    @Internal
+    public Map<String, Long> countedFaults() {
+        Map<String, Long> counted = new TreeMap<>();
+        if (figureOfRun(Assumptions.COUNTED) instanceof Map<?, ?> faults) {
+            faults.forEach(
+                    (name, count) -> counted.put(name.toString(), ((Number) count).longValue()));
+        }
+        return counted;
+    }
+
+    /// Whether the load ended before its planned time.
+    @Internal
+    public boolean wasCutShort() {
+        return Boolean.TRUE.equals(figureOfRun(Assumptions.STOPPED_EARLY));
+    }
+
+    private @Nullable Object figureOfRun(String name) {
+        return findings.stream()
+                .filter(finding -> !finding.isAboutAPromise())
+                .findFirst()
+                .map(finding -> finding.details().figures().get(name))
+                .orElse(null);
     }
 
     /// The worst verdict: violated outranks undecided, and undecided outranks valid.

@@ -125,6 +125,15 @@ public final class LoadAnswers {
 
     /// Why the load tested nothing or too little; empty if it tested enough.
     Optional<String> shortcoming() {
+        return shortcoming(/* needsMany= */ true);
+    }
+
+    /// The same if the whole load failed, or all operations of one kind.
+    Optional<String> totalFailure() {
+        return shortcoming(/* needsMany= */ false);
+    }
+
+    private Optional<String> shortcoming(boolean needsMany) {
         if (history.nemesis(Foreign.class).anyMatch(event -> event.f().equals(TURNED_AWAY))) {
             return Optional.of(
                     "every answer of the load was HTTP 401, 403 or 404: check the paths and the credentials");
@@ -135,7 +144,7 @@ public final class LoadAnswers {
                     "none of the %s operations of the load succeeded%s"
                             .formatted(all.tried, all.lastError));
         }
-        if (hardlyAnswered(skipped)) {
+        if (needsMany && hardlyAnswered(skipped)) {
             return Optional.of(
                     "it tested too little, because only %s of the %s operations of the load were answered%s"
                             .formatted(all.answered, all.tried + skipped, all.lastError));

@@ -1,10 +1,10 @@
 package dev.ordeal.checker;
 
 import dev.ordeal.checker.FaultPeriods.Period;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.reach.Reach;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,12 +18,8 @@ import java.util.stream.LongStream;
 ///
 /// A correct system is silent, too: during the fault that began the silence, in the failover from it, and while faults
 /// [leave it unable to answer][FaultPeriods#availableNanos]. The rest of a silence is *unexplained*.
-@Internal
-public final class Silences {
+final class Silences {
     private static final long SECOND = 1_000_000_000L;
-
-    /// How long after the end of a fault a system may need to answer again.
-    public static final long FAILOVER_NANOS = 40 * SECOND;
 
     /// A shorter pause is no silence. A fault within this distance of the beginning of a silence counts as its cause.
     private static final long MIN_NANOS = SECOND;
@@ -184,7 +180,7 @@ public final class Silences {
                         && faults.during(gap.fromNanos, gap.toNanos).stream()
                                 .filter(Period::disrupts)
                                 .allMatch(causes::contains);
-        return isFailover ? lifted + FAILOVER_NANOS : lifted;
+        return isFailover ? lifted + Reach.FAILOVER_NANOS : lifted;
     }
 
     private List<Period> causesOf(Gap gap) {

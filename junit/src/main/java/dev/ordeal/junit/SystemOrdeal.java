@@ -12,6 +12,7 @@ import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -213,7 +214,7 @@ public final class SystemOrdeal {
     private Scenario planned(RunSpec spec, Conditions conditions) {
         Scenario scenario =
                 Scenario.of(spec, conditions).with(RunPlan.of(spec, OperationMix.NONE, pace));
-        return hasFixedKeys ? scenario : scenario.retiringKeysIfLong();
+        return Goals.requesting(faults, hasFixedKeys ? scenario : scenario.retiringKeysIfLong());
     }
 
     private void retest(Path file, String instanceName) {

@@ -30,7 +30,13 @@ final class Findings {
         return verdict instanceof Verdict.Valid
                 ? "every check holds: "
                         + promises(judgement).map(Finding::check).collect(Collectors.joining(", "))
+                        + cutShort(judgement)
                 : verdict.sentence();
+    }
+
+    /// The end of the sentence of a valid run.
+    static String cutShort(Judgement judgement) {
+        return judgement.wasCutShort() ? "; but the run was cut short" : "";
     }
 
     /// All but the one whether the run tested anything.

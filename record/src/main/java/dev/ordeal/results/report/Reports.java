@@ -48,6 +48,7 @@ public final class Reports {
                 }
             }
             VerdictJson.write(file, run.judgement());
+            StrikeReport.of(run.history()).write(directory);
             file = directory.junit();
             Files.writeString(file, JUnitReport.of(run));
             file = directory.story();

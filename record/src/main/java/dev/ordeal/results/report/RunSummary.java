@@ -72,6 +72,7 @@ public record RunSummary(
     /// @param events the number of events in the nodes, such as `elections`
     /// @param expected what the tested programs and their logs were to show, and whether they did
     /// @param mostlySilent whether the run is undecided, and only because its clients got no answers for most of the load
+    /// @param counted for each entry of `--faults`, the number of strikes that counted; empty in older records
     public record Measured(
             long operations,
             long ok,
@@ -84,13 +85,47 @@ public record RunSummary(
             Map<String, Long> effective,
             Map<String, Long> events,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Boolean> expected,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean mostlySilent) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean mostlySilent,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> counted) {
         public Measured {
+            counted =
+                    Collections.unmodifiableMap(
+                            new TreeMap<>(Objects.requireNonNullElse(counted, Map.of())));
             expected =
                     Collections.unmodifiableMap(
                             new TreeMap<>(Objects.requireNonNullElse(expected, Map.of())));
             effective = Collections.unmodifiableMap(new TreeMap<>(effective));
             events = Collections.unmodifiableMap(new TreeMap<>(events));
+        }
+
+        /// The figures of a run without the entries of `--faults`.
+        public Measured(
+                long operations,
+                long ok,
+                long unknown,
+                double okPerSecond,
+                @Nullable Long p50Nanos,
+                @Nullable Long p99Nanos,
+                @Nullable Long leaderlessNanos,
+                int strikes,
+                Map<String, Long> effective,
+                Map<String, Long> events,
+                Map<String, Boolean> expected,
+                boolean mostlySilent) {
+            this(
+                    operations,
+                    ok,
+                    unknown,
+                    okPerSecond,
+                    p50Nanos,
+                    p99Nanos,
+                    leaderlessNanos,
+                    strikes,
+                    effective,
+                    events,
+                    expected,
+                    mostlySilent,
+                    Map.of());
         }
 
         /// The figures of a run that got answers.
@@ -282,7 +317,8 @@ public record RunSummary(
                 effective,
                 events(run.nodes()),
                 expected,
-                isOnlySilent(run.judgement()));
+                isOnlySilent(run.judgement()),
+                run.judgement().countedFaults());
     }
 
     private static boolean isOnlySilent(Judgement judgement) {

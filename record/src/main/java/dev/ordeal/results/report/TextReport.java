@@ -357,6 +357,7 @@ public final class TextReport {
         String effective = counts.effective() + " of " + counts.planned();
         line("\nFaults: " + effective + " planned strikes took effect");
         counts.kinds().forEach(kind -> line("  " + kind.sentence()));
+        StrikeReport.of(history).remarks().forEach(remark -> line("  " + remark));
         // A valid run has nothing to explain, and the page has each fault.
         if (!(verdict instanceof Verdict.Valid)) {
             // The lines above have counted the faults that came too late for the load.

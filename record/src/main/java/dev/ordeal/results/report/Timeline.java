@@ -9,10 +9,12 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.reach.StrikeRecord;
 import dev.ordeal.results.record.LegacyText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +35,7 @@ record Timeline(
 
     private static final int MAX_PROBES = 8;
 
-    /// One planned fault, from the moment it was in force until it was lifted.
+    /// One planned fault, from the moment it began until it was lifted.
     ///
     /// @param trigger the event for which it waited, such as `after "fsync wal"`; empty if it came at a time
     /// @param toNanos the end of the history if it was never lifted
@@ -149,9 +151,12 @@ record Timeline(
             spans.add(new Phase(phases.get(i).phase().toString(), phases.get(i).timeNanos(), to));
         }
         spans.removeIf(phase -> phase.name().equals(RunPhase.END.toString()));
+        Map<Integer, StrikeRecord> records = new HashMap<>();
+        StrikeRecord.allIn(history.nemesis()).forEach(it -> records.put(it.fault().id(), it));
         List<Strike> struck = new ArrayList<>();
-        strikes.forEach(
-                (fault, events) -> struck.add(strike(LegacyText.completed(fault), events, end)));
+        strikes.forEach((fault, events) ->
+                struck.add(
+                        strike(LegacyText.completed(fault), events, records.get(fault.id()), end)));
         // A late strike may follow later ones.
         struck.sort(Comparator.comparingLong(Strike::fromNanos));
         return new Timeline(
@@ -188,10 +193,11 @@ record Timeline(
         return Math.round(ok * 1e10 / Math.max(1, load.toNanos() - load.fromNanos())) / 10.0;
     }
 
-    private static Strike strike(FaultRef fault, List<NemesisEvent> events, long end) {
-        long from = events.getFirst().timeNanos();
+    private static Strike strike(
+            FaultRef fault, List<NemesisEvent> events, @Nullable StrikeRecord record, long end) {
+        long from = record == null ? events.getFirst().timeNanos() : record.beganNanos();
         long to = end;
-        boolean struck = false;
+
         Set<String> nodes = new TreeSet<>();
         List<String> evidence = new ArrayList<>();
         String cut = "";
@@ -201,8 +207,6 @@ record Timeline(
         for (NemesisEvent event : events) {
             switch (event) {
                 case NemesisEvent.FaultInjected it -> {
-                    from = struck ? from : it.timeNanos();
-                    struck = true;
                     nodes.addAll(it.nodes());
                     cut = partition(it.cut());
                     impaired = words(it.impaired());
@@ -233,6 +237,9 @@ record Timeline(
                     String.join(", ", evidence)
                             .replaceFirst(", after healing: ", "; then ")
                             .replace("after healing: ", "");
+        }
+        if (record != null && record.impact().clock() != null) {
+            evidence.addFirst(record.impact().clock().sentence());
         }
         return new Strike(
                 fault.id(),

@@ -3,8 +3,11 @@ package dev.ordeal.workloads.execute;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryWriter;
+import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.checker.serial.VersionCheck;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
@@ -21,8 +24,10 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.results.site.ResultsSite;
+import dev.ordeal.workloads.plan.Extension;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
@@ -36,6 +41,7 @@ import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.session.SystemSecrets;
 import dev.ordeal.workloads.session.UserChecks;
 import dev.ordeal.workloads.sim.Coverage;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -277,7 +283,42 @@ public final class Session {
                 .ifPresent(templates -> StoredJson.write(directory.requestTemplates(), templates));
     }
 
-    /// Replaces the plan of the record, before it runs again.
+    /// Records a deterministic run. While it leaves gaps that more strikes may close, it starts over with a longer plan.
+    /// The runs of a search are not extended, because they are judged together.
+    JudgedRun recordUntilReached(Supplier<JudgedRun> recording, Cancellation cancellation) {
+        RunRules rules = scenario.rules();
+        for (int attempt = 0; ; attempt++) {
+            JudgedRun judged = recording.get();
+            Judgement judgement = judged.judgement();
+            if (isOfSearch
+                    || !scenario.plan().requests().mayAddStrikes()
+                    || !(judgement.verdict() instanceof Verdict.Undecided)
+                    || judgement.wasCutShort()
+                    || cancellation.isCancelled()) {
+                return judged;
+            }
+            History history = JudgedRun.record(directory).history();
+            Optional<Extension> extension =
+                    Extension.closing(
+                            Reach.of(history).map(Reach::gaps).orElse(List.of()),
+                            scenario,
+                            attempt);
+            if (extension.isEmpty() || !history.hasEnded()) {
+                return judged;
+            }
+            replan(extension.get().appendedTo(scenario.withRules(rules)));
+            notes.accept(
+                    "seed %s: too few strikes have counted, so the run starts over with %s s of load"
+                            .formatted(scenario.spec().seed(), scenario.spec().time().toSeconds()));
+            try {
+                Folders.delete(directory.nodes());
+            } catch (IOException e) {
+                throw RunDirectory.unwritable(directory.nodes(), e);
+            }
+        }
+    }
+
+    /// Replaces the plan of the record.
     void replan(Scenario other) {
         scenario = other;
         Folders.write(directory.plan(), PlanJson.write(scenario));
@@ -302,6 +343,7 @@ public final class Session {
             } finally {
                 endOfWatching.run();
                 runner.close();
+                runner.extendedPlan().ifPresent(this::replan);
             }
         }
     }

@@ -84,22 +84,24 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
     /// A recorded simulation ignores the cancellation: it is short, and the same seed must give the same record.
     @Override
     public JudgedRun record(Session session) {
-        return session.complete(() -> {
-            VirtualTime time = new VirtualTime();
-            RunDirectory directory = session.directory();
-            session.writeFacts(ORIGIN_NANOS);
-            try (Cluster cluster = Simulation.cluster(session.plan(), directory.nodes(), time)) {
-                session.drive(
-                        cluster,
-                        time,
-                        ORIGIN_NANOS,
-                        runner ->
-                                carryOut(session.plan().spec(), runner, time, directory::publish));
-            }
-            RunInputs.write(directory, session.plan());
-            RecordDigests.write(directory);
-            return session.judge(new Cancellation());
-        });
+        return session.complete(
+                () -> session.recordUntilReached(() -> recordOnce(session), new Cancellation()));
+    }
+
+    private static JudgedRun recordOnce(Session session) {
+        VirtualTime time = new VirtualTime();
+        RunDirectory directory = session.directory();
+        session.writeFacts(ORIGIN_NANOS);
+        try (Cluster cluster = Simulation.cluster(session.plan(), directory.nodes(), time)) {
+            session.drive(
+                    cluster,
+                    time,
+                    ORIGIN_NANOS,
+                    runner -> carryOut(session.plan().spec(), runner, time, directory::publish));
+        }
+        RunInputs.write(directory, session.plan());
+        RecordDigests.write(directory);
+        return session.judge(new Cancellation());
     }
 
     @Override

@@ -91,7 +91,10 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
     public JudgedRun record(Session session) {
         return session.complete(() ->
                 new UpgradeControls(session, cancellation)
-                        .addTo(new VirtualRecording(session, cancellation).run()));
+                        .addTo(
+                                session.recordUntilReached(
+                                        () -> new VirtualRecording(session, cancellation).run(),
+                                        cancellation)));
     }
 
     @Override

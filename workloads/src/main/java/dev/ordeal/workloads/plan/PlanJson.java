@@ -34,6 +34,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import dev.ordeal.checker.reach.RequestedFault;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
@@ -152,6 +153,7 @@ public final class PlanJson {
             RunRules rules,
             JsonNode conditions,
             List<Delivery> deliveries,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RequestedFault> requestedFaults,
             List<Strike> strikes,
             List<Arrival> arrivals,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Episode> episodes,
@@ -378,6 +380,7 @@ public final class PlanJson {
                         scenario.rules(),
                         ConditionsJson.tree(scenario.conditions()),
                         scenario.deliveries(),
+                        plan.requests().entries(),
                         plan.strikes(),
                         plan.arrivals(),
                         plan.episodes(),
@@ -415,7 +418,13 @@ public final class PlanJson {
             Tuning tuning = SimulatedSystems.tuning(it.spec.system());
             Conditions conditions = ConditionsJson.read(it.conditions, tuning.getClass());
             RunPlan plan =
-                    new RunPlan(it.arrivals, it.strikes, demands(it), it.finalReads, it.episodes);
+                    new RunPlan(
+                            it.arrivals,
+                            it.strikes,
+                            demands(it),
+                            it.finalReads,
+                            it.episodes,
+                            new FaultRequests(it.requestedFaults, /* mayAddStrikes= */ false));
             return new Scenario(
                     it.spec, conditions, it.deliveries, plan, it.disk, it.timing, it.rules);
         } catch (JacksonException e) {
@@ -459,6 +468,7 @@ public final class PlanJson {
             timing.putIfAbsent("backsOff", timing.booleanNode(false));
             timing.putIfAbsent("laterRounds", timing.arrayNode());
         }
+        plan.putIfAbsent("requestedFaults", JSON.createArrayNode());
         plan.putIfAbsent("demands", JSON.createArrayNode());
         plan.putIfAbsent("generatedDemands", NullNode.instance);
         plan.putIfAbsent(

@@ -29,12 +29,14 @@ import java.util.stream.Stream;
 /// the other until the cluster has answered a change and a read
 /// @param finalReads a read of every key that the load uses
 /// @param episodes if there are any, the load ends with the last one
+/// @param requests a plan that is derived from this one, as by shrinking, has none
 public record RunPlan(
         List<Arrival> arrivals,
         List<Strike> strikes,
         List<Operation> demands,
         List<Operation> finalReads,
-        List<Episode> episodes) {
+        List<Episode> episodes,
+        FaultRequests requests) {
     private static final int ARRIVALS = 1;
     private static final int OPERATIONS = 2;
     private static final int STRIKES = 3;
@@ -55,6 +57,16 @@ public record RunPlan(
         demands = demands instanceof GeneratedDemands ? demands : List.copyOf(demands);
         finalReads = List.copyOf(finalReads);
         episodes = List.copyOf(episodes);
+    }
+
+    /// A plan without requested faults.
+    public RunPlan(
+            List<Arrival> arrivals,
+            List<Strike> strikes,
+            List<Operation> demands,
+            List<Operation> finalReads,
+            List<Episode> episodes) {
+        this(arrivals, strikes, demands, finalReads, episodes, FaultRequests.NONE);
     }
 
     /// A plan without episodes.
@@ -199,6 +211,40 @@ public record RunPlan(
         Supplier<String> fresh = fresh(new AtomicInteger(part * VALUES), Texts.PLAIN, 0);
         List<String> keys = keys(spec, Load.PLAIN);
         return arrivals(spec, keys, OperationMix.NONE, fresh, random.split(), random.split());
+    }
+
+    /// The same plan with more load after the specified time, and with more strikes.
+    RunPlan extended(RunSpec spec, Duration more, List<Strike> moreStrikes) {
+        long fromNanos = spec.time().toNanos();
+        SplittableRandom random = new SplittableRandom(spec.seed() * 31 + fromNanos);
+        // No other part of a plan uses the last tenth of the values.
+        Supplier<String> fresh =
+                fresh(new AtomicInteger(VALUES / 10 * 9 + arrivals.size()), Texts.PLAIN, 0);
+        List<Arrival> added =
+                arrivals(
+                        spec.withTime(more),
+                        keys(spec, Load.PLAIN),
+                        OperationMix.NONE,
+                        fresh,
+                        random.split(),
+                        random.split());
+        List<Arrival> all =
+                Stream.concat(
+                                arrivals.stream(),
+                                added.stream()
+                                        .map(arrival -> arrival.at(fromNanos + arrival.atNanos())))
+                        .toList();
+        return new RunPlan(
+                all,
+                Stream.concat(strikes.stream(), moreStrikes.stream()).toList(),
+                demands,
+                finalReads(spec, demands, all),
+                episodes,
+                requests);
+    }
+
+    public RunPlan requesting(FaultRequests faults) {
+        return new RunPlan(arrivals, strikes, demands, finalReads, episodes, faults);
     }
 
     /// The same plan with a share of the specified load added, mostly on the keys that it already uses.

@@ -8,8 +8,12 @@ import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
+import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.reach.Goal;
+import dev.ordeal.checker.reach.StrikeImpact;
+import dev.ordeal.checker.reach.StrikeStart;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
@@ -19,6 +23,7 @@ import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.cluster.Breach;
 import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
@@ -37,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes the history of a run: operations, faults, phases and leaders.
 final class Recorder {
+    private static final CallResult DONE =
+            new CallResult(Completion.done(Completion.NO_VERSION), Responses.NONE);
+
     /// Follows the acknowledged operations.
     final Roles roles = new Roles();
 
@@ -49,13 +57,24 @@ final class Recorder {
     private @Nullable ViolationWatch watch;
     private @Nullable DraftHistory draft;
     private @Nullable List<Consumer<HistoryLog>> kept;
+    private @Nullable List<Consumer<HistoryLog>> outline;
+
+    /// Null for plans of earlier releases, whose histories must not get new kinds of events.
+    private final @Nullable Goal goal;
+
+    private @Nullable String leader;
     private boolean recordsOperations = true;
     private boolean hasLegacyFlows;
     private RunPhase phase = RunPhase.START;
     private long lastNanos = Long.MIN_VALUE;
 
-    /// @param originNanos the scheduler's time at time 0 of the history
     Recorder(HistoryLog history, Scheduler scheduler, long originNanos) {
+        this(history, scheduler, originNanos, null);
+    }
+
+    /// @param originNanos the scheduler's time at time 0 of the history
+    Recorder(HistoryLog history, Scheduler scheduler, long originNanos, @Nullable Goal goal) {
+        this.goal = goal;
         this.history = history;
         this.scheduler = scheduler;
         this.originNanos = originNanos;
@@ -74,8 +93,17 @@ final class Recorder {
 
     /// Keeps all events in memory, and returns a source of the history so far. Call it before the first one.
     Supplier<History> keepEvents() {
-        List<Consumer<HistoryLog>> events = new ArrayList<>();
-        kept = events;
+        kept = new ArrayList<>();
+        return historyOf(kept);
+    }
+
+    /// The same without the values that were read, which may be large.
+    Supplier<History> keepOutline() {
+        outline = new ArrayList<>();
+        return historyOf(outline);
+    }
+
+    private static Supplier<History> historyOf(List<Consumer<HistoryLog>> events) {
         return () -> {
             HistoryInMemory memory = new HistoryInMemory();
             events.forEach(event -> event.accept(memory));
@@ -105,12 +133,16 @@ final class Recorder {
         }
     }
 
-    private void log(Consumer<HistoryLog> event, Part part) {
+    private void write(Consumer<HistoryLog> event, Part part) {
         if (draft == null) {
             event.accept(history);
         } else {
             draft.add(event, part);
         }
+    }
+
+    private void log(Consumer<HistoryLog> event, Part part) {
+        write(event, part);
         if (watch != null) {
             watch.add(event);
         }
@@ -119,7 +151,32 @@ final class Recorder {
         }
     }
 
+    private void outline(Consumer<HistoryLog> event) {
+        if (outline != null) {
+            outline.add(event);
+        }
+    }
+
+    boolean hasRequestedFaults() {
+        return goal != null && !goal.faults().isEmpty();
+    }
+
+    /// Adds an event about what the run has reached. It shifts neither the times of other events nor the moments at which
+    /// the history is judged, so a seed gives the same run with and without such events.
+    void annotate(LongFunction<NemesisEvent> annotation) {
+        if (goal != null) {
+            NemesisEvent event =
+                    annotation.apply(Math.max(lastNanos, scheduler.nanos() - originNanos));
+            write(it -> it.nemesis(event), Part.OTHER);
+            outline(it -> it.nemesis(event));
+        }
+    }
+
     private void nemesis(NemesisEvent event) {
+        if (event instanceof NemesisEvent.LeaderSeen seen) {
+            leader = seen.leader();
+        }
+        outline(it -> it.nemesis(event));
         log(
                 it -> it.nemesis(event),
                 event instanceof NemesisEvent.PhaseEntered ? Part.WORKLOAD : Part.OTHER);
@@ -133,6 +190,9 @@ final class Recorder {
     void enter(RunPhase next) {
         phase = next;
         add(now -> new NemesisEvent.PhaseEntered(now, next));
+        if (next == RunPhase.LOAD && goal != null) {
+            annotate(goal::toEvent);
+        }
     }
 
     RunPhase phase() {
@@ -156,25 +216,30 @@ final class Recorder {
         log(
                 operation,
                 it -> it.invoke(now, process, f, operation.key(), value, node, session, sequence));
+        outline(it -> it.invoke(now, process, f, null, value, node, null, 0));
     }
 
     void complete(long process, Operation operation, CallResult result) {
         long now = now();
-        String f = operation.f();
-        String key = operation.key();
-        log(
-                operation,
-                it -> {
-                    it.responded(now, process, result.responses());
-                    switch (result.completion()) {
-                        case Completion.Ok(var seen, long version) ->
-                                it.ok(now, process, f, key, seen, version);
-                        case Completion.Refused(long version) ->
-                                it.mismatch(now, process, f, key, version);
-                        case Completion.Failed(var why) -> it.fail(now, process, f, key, why);
-                        case Completion.Unknown(var why) -> it.info(now, process, f, key, why);
-                    }
-                });
+        log(operation, completion(now, process, operation.f(), operation.key(), result));
+        if (outline != null) {
+            boolean isOk = result.completion() instanceof Completion.Ok;
+            outline.add(completion(now, process, operation.f(), null, isOk ? DONE : result));
+        }
+    }
+
+    private static Consumer<HistoryLog> completion(
+            long now, long process, String f, @Nullable String key, CallResult result) {
+        return it -> {
+            it.responded(now, process, result.responses());
+            switch (result.completion()) {
+                case Completion.Ok(var seen, long version) ->
+                        it.ok(now, process, f, key, seen, version);
+                case Completion.Refused(long version) -> it.mismatch(now, process, f, key, version);
+                case Completion.Failed(var why) -> it.fail(now, process, f, key, why);
+                case Completion.Unknown(var why) -> it.info(now, process, f, key, why);
+            }
+        };
     }
 
     /// The requests of an open operation.
@@ -199,6 +264,25 @@ final class Recorder {
     void planned(Delivery delivery, String what) {
         List<String> ends = names(List.of(delivery.link().from(), delivery.link().to()));
         nemesis(new NemesisEvent.MessagePlanned(now(), what, delivery.toString(), ends));
+    }
+
+    /// @param currentLeader if the strike has just asked for it; otherwise the last one that was seen counts
+    void began(Strike strike, Course course, @Nullable NodeId currentLeader) {
+        NodeId named = currentLeader == null && leader != null ? new NodeId(leader) : currentLeader;
+        boolean hitsLeader =
+                (currentLeader != null && strike.fault().aimsAtTheLeader())
+                        || (named != null
+                                && course.steps().stream()
+                                        .anyMatch(step -> step.injection().centresOn(named)));
+        annotate(
+                new StrikeStart(strike.id(), named == null ? null : named.name(), hitsLeader)
+                        ::toEvent);
+    }
+
+    void measured(Strike strike, StrikeImpact impact) {
+        if (!impact.equals(StrikeImpact.NONE)) {
+            annotate(now -> impact.toEvent(now, strike.id()));
+        }
     }
 
     void struck(Strike strike, Injection injection) {

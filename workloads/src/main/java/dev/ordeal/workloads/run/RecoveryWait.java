@@ -2,7 +2,7 @@ package dev.ordeal.workloads.run;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.ordeal.checker.Silences;
+import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -54,6 +54,10 @@ final class RecoveryWait {
         return new RecoveryWait(answers, /* awaitsOverdue= */ true);
     }
 
+    long answers() {
+        return answers.getAsLong();
+    }
+
     boolean awaitsOverdue() {
         return awaitsOverdue;
     }
@@ -93,12 +97,12 @@ final class RecoveryWait {
             long answersBefore, LoadTime load, long beganNanos) {
         isSilent = true;
         recovered =
-                answerAfter(answersBefore, load, beganNanos + Silences.FAILOVER_NANOS)
+                answerAfter(answersBefore, load, beganNanos + Reach.FAILOVER_NANOS)
                         .thenCompose(answered -> {
                             isSilent = false;
                             // A cluster that stays down must not keep the other faults from being
                             // tried.
-                            awaitsOverdue = answered;
+                            awaitsOverdue = answered || load.isOver();
                             long waited = answered ? load.nanos() - beganNanos : 0;
                             long rest = Math.min(waited, MAX_REST_NANOS);
                             lostNanos += waited + rest;

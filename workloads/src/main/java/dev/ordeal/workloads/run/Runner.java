@@ -17,6 +17,7 @@ import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Arrival;
+import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
@@ -74,13 +75,20 @@ public final class Runner {
     /// Null unless the run has the check of compatible versions.
     private final @Nullable VersionProbes versions;
 
+    /// Null unless the run is in real time, and may add strikes.
+    private final @Nullable Overtime overtime;
+
     private final CompletableFuture<Void> loadOver = new CompletableFuture<>();
 
-    /// The end of the other faults. The load goes on after it until an upgrade is complete.
+    /// The end of the planned faults. The load goes on after it until an upgrade or the overtime is complete.
     private final CompletableFuture<Void> faultsOver;
 
     private final CompletableFuture<Void> cut = new CompletableFuture<>();
     private CompletableFuture<Void> rollout = completedFuture(null);
+
+    /// Completes when the faults are lifted: first the planned ones, and then those of the overtime.
+    private CompletableFuture<Void> faults = completedFuture(null);
+
     private long loadEndsNanos;
     private String loadEnded = LoadEnded.ON_TIME;
 
@@ -107,8 +115,10 @@ public final class Runner {
         this.cluster = cluster;
         this.scheduler = cluster.scheduler();
         this.polling = new Polling(scheduler);
-        this.faultsOver = plan.upgrade().isPresent() ? loadOver.copy() : loadOver;
-        this.recorder = new Recorder(history, scheduler, originNanos);
+        boolean hasOvertime = plan.requests().mayAddStrikes() && spec.cluster().isRealTime();
+        this.faultsOver = plan.upgrade().isPresent() || hasOvertime ? loadOver.copy() : loadOver;
+        this.recorder =
+                new Recorder(history, scheduler, originNanos, Goals.of(scenario).orElse(null));
         if (scenario.rules().hasLegacyReads()) {
             recorder.useLegacyFlows();
         }
@@ -141,6 +151,15 @@ public final class Runner {
                         keys,
                         versions,
                         checkPrograms);
+        this.overtime =
+                hasOvertime
+                        ? new Overtime(
+                                scenario,
+                                cluster,
+                                recorder,
+                                recoveryWait,
+                                new LoadTime(scheduler, loadOver))
+                        : null;
         if (spec.stopOnViolation()) {
             stopAtViolationOf(scenario.checks());
         }
@@ -191,7 +210,8 @@ public final class Runner {
         }
         return orCut(
                 (versions == null ? load() : versions.onOldVersion().thenCompose(known -> load()))
-                        .thenCompose(loaded -> cluster.restart().exceptionally(this::cutBecauseOf))
+                        .thenCompose(loaded -> faults)
+                        .thenCompose(lifted -> cluster.restart().exceptionally(this::cutBecauseOf))
                         .thenCompose(restarted -> healing.run())
                         .thenCompose(agreed -> cluster.lookAtNodes())
                         .thenRun(this::end));
@@ -285,6 +305,11 @@ public final class Runner {
                 .toList();
     }
 
+    /// The plan with the strikes that the run has added; empty if it has added none.
+    public Optional<Scenario> extendedPlan() {
+        return Optional.ofNullable(overtime).flatMap(Overtime::extendedPlan);
+    }
+
     public long repeated() {
         return clients.retries.sent;
     }
@@ -298,7 +323,10 @@ public final class Runner {
                 clients.ok,
                 clients.failed,
                 clients.unknown,
-                rounds.current().inForce().or(episodes::inForce),
+                rounds.current()
+                        .inForce()
+                        .or(episodes::inForce)
+                        .or(() -> Optional.ofNullable(overtime).flatMap(Overtime::inForce)),
                 leaders.last(),
                 Optional.ofNullable(violation));
     }
@@ -348,8 +376,7 @@ public final class Runner {
                     cluster.calm();
                     clients.waitAsUsual();
                 });
-        CompletableFuture<Void> faults =
-                rounds.run(recoveryWait, this::recover).exceptionally(this::cutBecauseOf);
+        faults = rounds.run(recoveryWait, this::recover).exceptionally(this::cutBecauseOf);
         plan.upgrade().ifPresent(upgrade -> rollOut(upgrade, faults));
         return CompletableFuture.allOf(
                 ended,
@@ -414,11 +441,30 @@ public final class Runner {
     /// Called when the planned time of the load is over. It ends the load unless faults are late: if a node needs seconds to
     /// restart, later strikes may still be waiting.
     private void loadTimeOver(Arrivals arrivals) {
-        if (cluster.isExact() || !faultsAreLate()) {
+        if (cluster.isExact() || !needsMoreLoad()) {
             finishLoad(NemesisEvent.LoadEnded.ON_TIME);
         } else {
-            extend(arrivals, scheduler.nanos() + LATE_BOUND, 1);
+            extend(arrivals, 1);
         }
+    }
+
+    /// Once the planned faults are no longer late, it begins the overtime if the run needs one.
+    private boolean needsMoreLoad() {
+        if (faultsOver.isDone()) {
+            return !loadOver.isDone() && !faults.isDone();
+        }
+        if (scheduler.nanos() < loadEndsNanos + LATE_BOUND && faultsAreLate()) {
+            return true;
+        }
+        if (overtime == null || !overtime.isNeeded()) {
+            return false;
+        }
+        long startedNanos = loadEndsNanos - spec.time().toNanos();
+        faults =
+                faults.thenCompose(lifted -> overtime.run(startedNanos))
+                        .exceptionally(this::cutBecauseOf);
+        faultsOver.complete(null);
+        return true;
     }
 
     /// The load continues until each kind of fault was effective, and makes up for slow recoveries. Simulated strikes are never late.
@@ -429,23 +475,23 @@ public final class Runner {
                         || recoveryWait.needsMoreLoad(scheduler.nanos() - loadEndsNanos));
     }
 
-    /// Extends the load by its planned time, again and again until no fault is late or `untilNanos` is reached.
+    /// Extends the load by its planned time, again and again while more is needed.
     ///
     /// @param part the number of this extension, from 1
-    private void extend(Arrivals arrivals, long untilNanos, int part) {
+    private void extend(Arrivals arrivals, int part) {
         List<Arrival> more = RunPlan.moreArrivals(spec, part);
         for (Arrival arrival : more) {
             spec.workload().keys(arrival.operation()).forEach(healing::alsoRead);
         }
         arrivals.send(more, scheduler.nanos());
-        long bound = Math.min(spec.time().toNanos(), untilNanos - scheduler.nanos());
+        long bound = spec.time().toNanos();
         var unused =
-                polling.until(polling.patience(bound), () -> loadOver.isDone() || !faultsAreLate())
+                polling.until(polling.patience(bound), () -> !needsMoreLoad())
                         .thenAccept(caughtUp -> {
-                            if (caughtUp || scheduler.nanos() >= untilNanos) {
+                            if (caughtUp) {
                                 finishLoad(NemesisEvent.LoadEnded.LATE);
                             } else {
-                                extend(arrivals, untilNanos, part + 1);
+                                extend(arrivals, part + 1);
                             }
                         });
     }

@@ -235,7 +235,8 @@ final class Strikes {
     }
 
     /// A short plan may have only one strike of a kind, and on a busy machine that one may find no leader, or its probe may time out.
-    /// Such a strike is repeated under a new id, because the run would be undecided.
+    /// Such a strike is repeated under a new id, because the run would be undecided. Plans with requested faults
+    /// have [Overtime] instead.
     private CompletableFuture<Long> makeWithRetries(Strike strike) {
         return make(strike)
                 .thenCompose(took -> {
@@ -256,7 +257,8 @@ final class Strikes {
                         .filter(strike -> strike.fault().kind().equals(kind))
                         .map(Strike::id)
                         .toList();
-        return ids.size() < ATTEMPTS
+        return !recorder.hasRequestedFaults()
+                && ids.size() < ATTEMPTS
                 && finished.containsAll(ids)
                 && ids.stream().noneMatch(effective::contains);
     }
@@ -337,7 +339,9 @@ final class Strikes {
                 load.isOver() || strike.fault().aimsAtTheLeader()
                         ? Optional.empty()
                         : strike.aimedAt(node, cluster.targets());
-        return course.isPresent() ? inject(strike, course.get()) : make(strike, Optional.empty());
+        return course.isPresent()
+                ? inject(strike, course.get(), null)
+                : make(strike, Optional.empty());
     }
 
     /// Waits until a node reaches the moment; if the nodes of the strike are known, until one of them does.
@@ -368,7 +372,7 @@ final class Strikes {
         }
         Course settled = strike.course();
         if (settled != null) {
-            return inject(strike, settled);
+            return inject(strike, settled, null);
         }
         CompletableFuture<Optional<NodeId>> target =
                 reached.isPresent()
@@ -380,7 +384,9 @@ final class Strikes {
             boolean lacksLeader = leader.isEmpty() && strike.fault().aimsAtTheLeader();
             String why =
                     lacksLeader ? "there is no leader" : "the cluster has too few nodes for it";
-            return course.map(it -> inject(strike, it)).orElseGet(() -> skip(strike, why));
+            boolean isLeader = reached.isEmpty() || strike.moment() == Moment.ELECTED;
+            return course.map(it -> inject(strike, it, isLeader ? leader.orElse(null) : null))
+                    .orElseGet(() -> skip(strike, why));
         });
     }
 
@@ -401,11 +407,13 @@ final class Strikes {
         return completedFuture(0L);
     }
 
-    private CompletableFuture<Long> inject(Strike strike, Course course) {
+    /// @param leader null unless the strike has just found it
+    private CompletableFuture<Long> inject(Strike strike, Course course, @Nullable NodeId leader) {
         if (course.touched().stream().anyMatch(node -> isSpared(node, strike))) {
             return skip(strike, "it would hit the container of the test drivers");
         }
         long began = scheduler.nanos();
+        recorder.began(strike, course, leader);
         made.add(strike.resolved(began - startedNanos, course));
         inForce.put(strike.id(), strike.fault().text());
         Set<Course.Step> left = new HashSet<>(course.steps());
@@ -453,8 +461,11 @@ final class Strikes {
         }
         Injection injection = step.injection();
         holders.merge(injection, 1, Integer::sum);
-        return cluster.strike(injection)
+        ImpactMeter meter = new ImpactMeter(cluster, injection);
+        return meter.begin()
+                .thenCompose(measured -> cluster.strike(injection))
                 .thenCompose(done -> {
+                    meter.noteInForce();
                     recorder.struck(strike, injection);
                     firstInForce.complete(null);
                     if (injection instanceof Injection.AtOutside) {
@@ -478,7 +489,9 @@ final class Strikes {
                     recorder.skipped(strike, "it failed: " + failure.getMessage());
                     return null;
                 })
-                .thenCompose(done -> {
+                .thenCompose(done -> meter.end())
+                .thenCompose(impact -> {
+                    recorder.measured(strike, impact);
                     if (realTime && step.to() == 100 && effective.contains(strike.id())) {
                         finished.add(strike.id()); // The load is not extended for a restart.
                     }

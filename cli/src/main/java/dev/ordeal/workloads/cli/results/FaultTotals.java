@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// How often each kind of fault that was asked for took effect, over all runs. Runs without figures do not count: they failed.
+/// How many strikes of each entry of `--faults` counted, over all runs. Runs without figures do not count: they failed.
 ///
-/// @param effective by the kind, such as `partition`; 0 if it never struck
+/// @param effective by the entry, such as `kill:leader`; for older records, the effective strikes by their kind
 public record FaultTotals(Map<String, Long> effective) {
     public FaultTotals {
         effective = Collections.unmodifiableMap(new TreeMap<>(effective));
@@ -22,7 +22,10 @@ public record FaultTotals(Map<String, Long> effective) {
         for (Run run : runs) {
             RunSummary summary = run.summary();
             Measured figures = summary.figures();
-            if (figures != null) {
+            if (figures != null && !figures.counted().isEmpty()) {
+                figures.counted()
+                        .forEach((entry, times) -> effective.merge(entry, times, Long::sum));
+            } else if (figures != null) {
                 summary.faults()
                         .forEach(kind -> {
                             long times = figures.effective().getOrDefault(kind, 0L);

@@ -22,6 +22,7 @@ import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.RunPath;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.plan.Disturbance;
+import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
@@ -293,7 +294,9 @@ public final class ReplayCommand extends OrdealCommand {
             }
         }
         Scenario rest = scenario.delivering(List.of()).withStrikes(strikes);
-        return rest.with(rest.plan().withMoreDemands(rest.spec().workload()));
+        RunPlan plan = rest.plan().withMoreDemands(rest.spec().workload());
+        boolean isWhole = strikes.size() == scenario.strikes().size();
+        return rest.with(isWhole ? plan.requesting(scenario.plan().requests()) : plan);
     }
 
     /// One line about the simulated conditions that this kind of cluster cannot repeat; empty if it can repeat all.

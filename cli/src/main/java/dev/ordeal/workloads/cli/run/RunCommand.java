@@ -27,6 +27,7 @@ import dev.ordeal.workloads.cli.terminal.ShardOption;
 import dev.ordeal.workloads.cli.terminal.SystemOptions;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -352,6 +353,7 @@ public final class RunCommand extends OrdealCommand {
         if (!fixedKeys) {
             scenario = scenario.retiringKeysIfLong();
         }
+        scenario = Goals.requesting(faults, scenario);
         return record.rules.addTo(disk.applyTo(scenario.withDisk(DiskKind.drawn(spec.seed()))));
     }
 

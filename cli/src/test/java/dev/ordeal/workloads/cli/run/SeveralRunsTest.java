@@ -137,8 +137,10 @@ final class SeveralRunsTest {
 
     @Test
     void aSearchAsksForEachKindOfFaultOnce() {
-        assertThat(ordeal(MANY_FAULTS + " --seed 5")).isEqualTo(2);
-        assertThat(last()).contains("partition was requested, but never took effect");
+        assertThat(ordeal(MANY_FAULTS + " --seed 5")).isZero();
+        assertThat(out.toString()).contains("the run starts over");
+        assertThat(ordeal("replay " + results.resolve("latest"))).isZero();
+        assertThat(out.toString()).contains("the replay is the same as the recorded run");
 
         assertThat(ordeal(MANY_FAULTS + " --seeds 3..5")).as(out.toString()).isZero();
         assertThat(table()).hasSize(3).allMatch(line -> line.contains(" 0"));

@@ -1,0 +1,106 @@
+package dev.ordeal.checker.reach;
+
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What a run has to reach. The runner records it when the load begins. Records without a goal are judged by the
+/// rules of earlier releases.
+///
+/// @param faults empty if the plan does not come straight from the user's options, as in a search or after shrinking
+/// @param timeoutNanos how long a client waits for an answer
+/// @param needsFinalReads false if the workload has none, or shrinking may have removed them
+@Internal
+public record Goal(
+        List<RequestedFault> faults, Answers answers, long timeoutNanos, boolean needsFinalReads) {
+    private static final String EVENT = "goal";
+
+    /// Which answers would show the damage of a strike.
+    public enum Answers {
+        /// Those to the reads and the writes of a built-in workload.
+        READS_AND_WRITES,
+
+        /// Those to each of the user's operations, of which Ordeal does not know whether they write.
+        EACH_OPERATION,
+
+        /// None in particular. Episodes, test commands, upgrades and checks of progress make their own requests.
+        NOT_NEEDED
+    }
+
+    public Goal {
+        faults = List.copyOf(faults);
+    }
+
+    public NemesisEvent toEvent(long timeNanos) {
+        List<Map<String, Object>> requested = new ArrayList<>();
+        for (RequestedFault fault : faults) {
+            requested.add(
+                    new TreeMap<>(
+                            Map.of(
+                                    "name",
+                                    fault.name(),
+                                    "kind",
+                                    fault.kind(),
+                                    "variants",
+                                    fault.variants(),
+                                    "atLeader",
+                                    fault.atLeader())));
+        }
+        return new Foreign(
+                timeNanos,
+                EVENT,
+                new TreeMap<>(
+                        Map.of(
+                                "faults",
+                                requested,
+                                "answers",
+                                answers.name(),
+                                "timeoutNanos",
+                                timeoutNanos,
+                                "needsFinalReads",
+                                needsFinalReads)));
+    }
+
+    public static Optional<Goal> in(History history) {
+        return history.nemesis(Foreign.class)
+                .filter(event -> event.f().equals(EVENT))
+                .findFirst()
+                .flatMap(event -> read(event.value()));
+    }
+
+    private static Optional<Goal> read(Map<String, @Nullable Object> fields) {
+        if (!(fields.get("faults") instanceof List<?> entries
+                && fields.get("timeoutNanos") instanceof Number timeout)) {
+            return Optional.empty();
+        }
+        List<RequestedFault> faults = new ArrayList<>();
+        for (Object entry : entries) {
+            if (entry instanceof Map<?, ?> fault
+                    && fault.get("variants") instanceof List<?> variants) {
+                faults.add(
+                        new RequestedFault(
+                                String.valueOf(fault.get("name")),
+                                String.valueOf(fault.get("kind")),
+                                variants.stream().map(String::valueOf).toList(),
+                                Boolean.TRUE.equals(fault.get("atLeader"))));
+            }
+        }
+        return Stream.of(Answers.values())
+                .filter(answers -> answers.name().equals(fields.get("answers")))
+                .findFirst()
+                .map(answers ->
+                        new Goal(
+                                faults,
+                                answers,
+                                timeout.longValue(),
+                                Boolean.TRUE.equals(fields.get("needsFinalReads"))));
+    }
+}

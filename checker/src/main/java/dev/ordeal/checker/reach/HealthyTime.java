@@ -1,0 +1,207 @@
+package dev.ordeal.checker.reach;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Judges the calls that no fault excuses. After a fault, a node is excused until it serves that kind of call again,
+/// or until a slow failover would be over.
+final class HealthyTime {
+    static final String ADVICE =
+            "; if that node serves no clients, let it refuse them at once, or describe it as a service without a client port";
+
+    /// Fewer calls may all go unanswered by chance, as in a shrunk plan.
+    private static final int SAMPLE = 10;
+
+    /// This many served calls are a test, however many others were declined.
+    private static final int MANY = 100;
+
+    /// Two elections in a row take as long.
+    private static final long MIN_STALL_NANOS = 5_000_000_000L;
+
+    /// A time of the load without faults.
+    private record Window(Calls calls, long fromNanos, long toNanos) {
+        long excusedUntilNanos() {
+            return fromNanos + Reach.FAILOVER_NANOS;
+        }
+    }
+
+    private final Calls load;
+    private final List<Window> windows = new ArrayList<>();
+
+    HealthyTime(Calls load, List<StrikeRecord> strikes) {
+        this.load = load;
+        long from = Long.MIN_VALUE;
+        for (StrikeRecord strike : strikes) {
+            addWindow(from, strike.beganNanos());
+            from = Math.max(from, strike.endedNanos());
+        }
+        addWindow(from, Long.MAX_VALUE);
+    }
+
+    private void addWindow(long fromNanos, long toNanos) {
+        if (fromNanos < toNanos) {
+            windows.add(new Window(load.between(fromNanos, toNanos), fromNanos, toNanos));
+        }
+    }
+
+    /// Whether some node left most calls of a kind unanswered between the faults, or hardly any call was served there.
+    /// Unlike [#gap], this does not excuse the time of a recovery.
+    boolean isMostlySilent() {
+        Calls calls =
+                new Calls(
+                        windows.stream().flatMap(window -> window.calls.list().stream()).toList());
+        return hardlyServed(calls).isPresent()
+                || Stream.concat(Stream.of(calls), calls.byNodeAndKind().stream())
+                        .anyMatch(group -> isMostlyUnanswered(group, SAMPLE / 2));
+    }
+
+    Optional<Gap> gap() {
+        // The answers before the first fault must not make up for those that are missing after it.
+        return Stream.of(gapIn(windows), gapIn(windows.subList(1, windows.size())), stall())
+                .flatMap(Optional::stream)
+                .max(Comparator.comparing(Gap::cause));
+    }
+
+    private static Optional<Gap> gapIn(List<Window> windows) {
+        Calls calls =
+                new Calls(
+                        windows.stream()
+                                .flatMap(window -> unexcused(window).stream())
+                                .sorted(Comparator.comparingLong(Call::fromNanos))
+                                .toList());
+        List<Optional<Gap>> gaps = new ArrayList<>();
+        gaps.add(unanswered(calls, "operations", ""));
+        calls.by(Call::f).forEach((f, group) -> gaps.add(unanswered(group, f + " operations", "")));
+        calls.by(Call::node)
+                .forEach((node, group) ->
+                        gaps.add(unanswered(group, "operations at " + node, ADVICE)));
+        calls.by(call -> call.f() + " operations at " + call.node())
+                .forEach((name, group) -> gaps.add(unanswered(group, name, "")));
+        gaps.add(hardlyServed(calls));
+        return gaps.stream().flatMap(Optional::stream).findFirst();
+    }
+
+    private static List<Call> unexcused(Window window) {
+        List<Call> unexcused = new ArrayList<>();
+        for (Calls group : window.calls.byNodeAndKind()) {
+            long healthyNanos = window.excusedUntilNanos();
+            long latency = 0;
+            for (Call call : group.list()) {
+                // The next fault may hit a call that is still under way.
+                if (call.fromNanos() >= healthyNanos
+                        && (call.isServed() || call.fromNanos() + 2 * latency < window.toNanos)) {
+                    unexcused.add(call);
+                }
+                if (call.isServed()) {
+                    healthyNanos = Math.min(healthyNanos, call.toNanos());
+                    latency = call.toNanos() - call.fromNanos();
+                }
+            }
+        }
+        return unexcused;
+    }
+
+    private static boolean isMostlyUnanswered(Calls calls, int sample) {
+        int missed = calls.where(call -> !call.isAnswered()).size();
+        return missed >= sample && 2 * missed > calls.size();
+    }
+
+    private static Optional<Gap> unanswered(Calls calls, String name, String advice) {
+        if (!isMostlyUnanswered(calls, SAMPLE)) {
+            return Optional.empty();
+        }
+        Calls missed = calls.where(call -> !call.isAnswered());
+        boolean isHopeless = missed.size() >= 3 * SAMPLE && 4 * missed.size() > 3 * calls.size();
+        return Optional.of(
+                new Gap(
+                        isHopeless ? Gap.Cause.UNRESPONSIVE : Gap.Cause.NOT_OBSERVED,
+                        "%s of %s %s got no answer while no fault was in force%s%s"
+                                .formatted(
+                                        missed.size(),
+                                        calls.size(),
+                                        name,
+                                        missed.last().quotedError(),
+                                        advice)));
+    }
+
+    private static Optional<Gap> hardlyServed(Calls calls) {
+        Calls missed = calls.where(call -> !call.isServed());
+        int served = calls.size() - missed.size();
+        if (served >= MANY || missed.size() < 2 * SAMPLE || missed.size() <= 9 * served) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Gap(
+                        Gap.Cause.UNRESPONSIVE,
+                        "only %s of %s operations succeeded while no fault was in force%s"
+                                .formatted(served, calls.size(), missed.last().quotedError())));
+    }
+
+    /// A slow failover is no problem, unless the next faults do not wait for it, and most of the load is lost that way.
+    Optional<Gap> struckWhileSilent() {
+        long silentNanos = 0;
+        for (Calls silence : load.writes().runsOf(call -> !call.isServed())) {
+            long from = silence.list().getFirst().fromNanos();
+            long to = silence.last().fromNanos();
+            if (to - from >= MIN_STALL_NANOS
+                    && windows.stream()
+                            .anyMatch(window -> from < window.fromNanos && window.toNanos < to)) {
+                silentNanos += to - from;
+            }
+        }
+        if (silentNanos < 2 * MIN_STALL_NANOS || 2 * silentNanos <= load.spanNanos()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Gap(
+                        Gap.Cause.NOT_OBSERVED,
+                        String.format(
+                                Locale.ROOT,
+                                "faults struck a silent system during %.1f s of the %.1f s of load: if it needs longer to recover, leave more time between faults, as with --pace 2s,30s",
+                                silentNanos / 1e9,
+                                load.spanNanos() / 1e9)));
+    }
+
+    /// A system that hangs keeps its clients waiting, so that few calls are made. Only the time shows that.
+    private Optional<Gap> stall() {
+        for (String kind : load.by(Call::kind).keySet()) {
+            long stalled = windows.stream().mapToLong(window -> stalledNanos(window, kind)).sum();
+            long loadNanos = load.spanNanos();
+            if (stalled >= MIN_STALL_NANOS && 2 * stalled > loadNanos) {
+                return Optional.of(
+                        new Gap(
+                                Gap.Cause.UNRESPONSIVE,
+                                String.format(
+                                        Locale.ROOT,
+                                        "no %s was answered during %.1f s of the %.1f s of load, although no fault was in force",
+                                        kind,
+                                        stalled / 1e9,
+                                        loadNanos / 1e9)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// The total length of the periods of over a second in which calls of this kind were made, and none was served.
+    private static long stalledNanos(Window window, String kind) {
+        boolean isBuiltIn = kind.equals(Call.READ) || kind.equals(Call.WRITE);
+        Predicate<Call> isMissed = call -> isBuiltIn ? !call.isServed() : !call.isAnswered();
+        Calls calls = window.calls.where(call -> call.kind().equals(kind));
+        Calls healthy =
+                new Calls(
+                        calls.list().stream()
+                                .dropWhile(
+                                        isMissed.and(call ->
+                                                call.fromNanos() < window.excusedUntilNanos()))
+                                .toList());
+        return healthy.runsOf(isMissed).stream()
+                .mapToLong(Calls::spanNanos)
+                .filter(nanos -> nanos > 1_000_000_000L)
+                .sum();
+    }
+}

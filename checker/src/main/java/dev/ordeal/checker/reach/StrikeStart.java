@@ -1,0 +1,40 @@
+package dev.ordeal.checker.reach;
+
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The runner has chosen the nodes of a strike, and begins to inject it. It may take seconds to be in force.
+///
+/// @param leader the node that the system last named as its leader; null if it named none
+/// @param hitsLeader whether the strike is aimed at that node
+@Internal
+public record StrikeStart(int strike, @Nullable String leader, boolean hitsLeader) {
+    private static final String EVENT = "strike-start";
+
+    public NemesisEvent toEvent(long timeNanos) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("id", strike);
+        if (leader != null) {
+            fields.put("leader", leader);
+            fields.put("hitsLeader", hitsLeader);
+        }
+        return new Foreign(timeNanos, EVENT, fields);
+    }
+
+    static Optional<StrikeStart> of(NemesisEvent event) {
+        if (event instanceof Foreign(long nanos, String f, var fields)
+                && f.equals(EVENT)
+                && fields.get("id") instanceof Number id) {
+            String leader = fields.get("leader") instanceof String name ? name : null;
+            return Optional.of(
+                    new StrikeStart(
+                            id.intValue(), leader, Boolean.TRUE.equals(fields.get("hitsLeader"))));
+        }
+        return Optional.empty();
+    }
+}

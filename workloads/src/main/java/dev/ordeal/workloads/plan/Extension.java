@@ -1,0 +1,119 @@
+package dev.ordeal.workloads.plan;
+
+import dev.ordeal.checker.reach.Gap;
+import dev.ordeal.checker.reach.Reach;
+import dev.ordeal.checker.reach.RequestedFault;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Strike;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/// More time and strikes for a plan whose run has left [gaps][Reach#gaps]. The strikes come one at a time, with a rest
+/// before and after each, so that no fault hides another.
+///
+/// @param strikes their times count from the beginning of the extension
+public record Extension(List<Strike> strikes, long lengthNanos) {
+    private static final long SECOND = 1_000_000_000L;
+
+    /// The rest in each attempt, if the clients have missed answers. Otherwise it is always the first.
+    private static final List<Long> REST_NANOS =
+            List.of(2 * SECOND, 10 * SECOND, Reach.FAILOVER_NANOS + 2 * SECOND);
+
+    /// An attempt in real time is cheap, because the run does not start over.
+    private static final int REAL_TIME_ATTEMPTS = 5;
+
+    /// The most time that one attempt adds to make up for a load that was lost.
+    private static final long MAX_MAKE_UP_NANOS = 120 * SECOND;
+
+    public Extension {
+        strikes = List.copyOf(strikes);
+    }
+
+    /// In real time, even an unresponsive cluster gets one attempt, because the machine may have been busy.
+    private static int attempts(List<Gap> gaps, boolean isRealTime) {
+        if (gaps.stream().anyMatch(gap -> gap.cause() == Gap.Cause.UNRESPONSIVE)) {
+            return isRealTime ? 1 : 0;
+        }
+        return isRealTime ? REAL_TIME_ATTEMPTS : REST_NANOS.size();
+    }
+
+    /// Empty if there is nothing to gain, or the attempts are used up.
+    ///
+    /// @param attempt counted from 0
+    public static Optional<Extension> closing(List<Gap> gaps, Scenario scenario, int attempt) {
+        RunSpec spec = scenario.spec();
+        boolean isRealTime = spec.cluster().isRealTime();
+        List<RequestedFault> requested = scenario.plan().requests().entries();
+        if (gaps.isEmpty() || requested.isEmpty() || attempt >= attempts(gaps, isRealTime)) {
+            return Optional.empty();
+        }
+        // In real time, each strike waits for the recovery by itself.
+        boolean needsRest =
+                !isRealTime && gaps.stream().anyMatch(gap -> gap.cause() == Gap.Cause.NOT_OBSERVED);
+        long rest = REST_NANOS.get(needsRest ? attempt : 0);
+        boolean isLoadLost = gaps.stream().anyMatch(gap -> gap.fault() == null);
+        List<RequestedFault> missing =
+                isLoadLost
+                        ? requested
+                        : gaps.stream().map(Gap::fault).filter(Objects::nonNull).toList();
+        int count = missing.size() * (isRealTime || rest > Reach.FAILOVER_NANOS ? 1 : 2);
+        long minNanos = isLoadLost ? Math.min(2 * spec.time().toNanos(), MAX_MAKE_UP_NANOS) : 0;
+
+        SplittableRandom random = new SplittableRandom(spec.seed() * 31 + attempt).split();
+        List<Strike> strikes = new ArrayList<>();
+        long at = isRealTime ? 0 : rest;
+        for (int turn = 0; turn < count || at < minNanos; turn++) {
+            RequestedFault entry = missing.get(turn % missing.size());
+            List<Fault> variants =
+                    spec.faults().stream()
+                            .filter(fault -> entry.includes(fault.kind(), fault.variant()))
+                            .toList();
+            // The variants take turns, because an earlier fault may have made some of them
+            // impossible.
+            Fault fault = variants.get((attempt * count + turn) / missing.size() % variants.size());
+            long duration = durationNanos(fault, scenario) + attempt * SECOND;
+            strikes.add(new Strike(0, at, duration, fault, random.nextLong()));
+            at += duration + rest;
+        }
+        return Optional.of(new Extension(strikes, at));
+    }
+
+    /// The first planned strike of its kind shows the pace that the user chose.
+    private static long durationNanos(Fault fault, Scenario scenario) {
+        long planned =
+                scenario.strikes().stream()
+                        .filter(strike -> strike.fault().kind().equals(fault.kind()))
+                        .mapToLong(Strike::durationNanos)
+                        .findFirst()
+                        .orElse(0);
+        return Math.max(planned, Duration.ofMillis(fault.lasting().minMillis()).toNanos());
+    }
+
+    /// Its strikes for an extension that begins at this time of the load, numbered after the earlier strikes.
+    public List<Strike> strikesFrom(long nanos, List<Strike> earlier) {
+        int lastId = earlier.stream().mapToInt(Strike::id).max().orElse(0);
+        return IntStream.range(0, strikes.size())
+                .mapToObj(i ->
+                        strikes.get(i)
+                                .numbered(lastId + 1 + i)
+                                .beginningAt(nanos + strikes.get(i).atNanos()))
+                .toList();
+    }
+
+    public Scenario appendedTo(Scenario scenario) {
+        RunSpec spec = scenario.spec();
+        Duration more = Duration.ofSeconds(Math.ceilDiv(lengthNanos, SECOND));
+        return scenario.with(
+                spec.withTime(spec.time().plus(more)),
+                scenario.plan()
+                        .extended(
+                                spec,
+                                more,
+                                strikesFrom(spec.time().toNanos(), scenario.strikes())));
+    }
+}

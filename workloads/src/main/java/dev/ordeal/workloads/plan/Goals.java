@@ -1,0 +1,81 @@
+package dev.ordeal.workloads.plan;
+
+import dev.ordeal.checker.CheckRole;
+import dev.ordeal.checker.reach.Goal;
+import dev.ordeal.checker.reach.RequestedFault;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.workloads.workload.Workload;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Derives the [Goal] of a run from its plan.
+public final class Goals {
+    private Goals() {}
+
+    /// The same plan, in whose run each of these entries has to count. The faults beside an upgrade only need to take
+    /// effect by kind, because a strike that is added later would miss the upgrade.
+    ///
+    /// @param faults the text of `--faults` from which the plan was drawn
+    public static Scenario requesting(String faults, Scenario scenario) {
+        RunSpec spec = scenario.spec();
+        if (spec.faults().isEmpty() || spec.upgradeFrom() != null) {
+            return scenario;
+        }
+        List<RequestedFault> entries =
+                Stream.of(faults.split(",", -1))
+                        .map(entry -> entry.strip().replaceAll("[: ]+", ":"))
+                        .distinct()
+                        .flatMap(entry -> requested(entry, spec).stream())
+                        .toList();
+        return scenario.with(
+                scenario.plan().requesting(new FaultRequests(entries, /* mayAddStrikes= */ true)));
+    }
+
+    private static Optional<RequestedFault> requested(String entry, RunSpec spec) {
+        List<Fault> variants =
+                Faults.parse(entry, fault -> true, spec.services()).stream()
+                        .filter(spec.faults()::contains)
+                        .toList();
+        return variants.stream()
+                .findFirst()
+                .map(first ->
+                        new RequestedFault(
+                                entry,
+                                first.kind(),
+                                variants.stream().map(Fault::variant).toList(),
+                                variants.stream().allMatch(Fault::aimsAtTheLeader)));
+    }
+
+    /// Empty for plans of earlier releases, which keep their rules.
+    public static Optional<Goal> of(Scenario scenario) {
+        if (scenario.rules().predates(9)) {
+            return Optional.empty();
+        }
+        long longTimeout = scenario.timing() == null ? 0 : scenario.timing().loadTimeoutNanos();
+        List<RequestedFault> entries = scenario.plan().requests().entries();
+        Workload workload = scenario.spec().workload();
+        return Optional.of(
+                new Goal(
+                        entries,
+                        answers(scenario),
+                        Math.max(longTimeout, scenario.spec().operationTimeout().toNanos()),
+                        !entries.isEmpty() && !workload.finalReads(workload.key(1)).isEmpty()));
+    }
+
+    private static Goal.Answers answers(Scenario scenario) {
+        RunSpec spec = scenario.spec();
+        if (scenario.isApplicationTry()
+                || !scenario.plan().episodes().isEmpty()
+                || spec.upgradeFrom() != null
+                || spec.workload().name().equals(OwnLoad.TESTS)
+                || CheckRole.areOnlyOfProgress(scenario.checks())) {
+            return Goal.Answers.NOT_NEEDED;
+        }
+        return spec.workload().own().isPresent()
+                ? Goal.Answers.EACH_OPERATION
+                : Goal.Answers.READS_AND_WRITES;
+    }
+}

@@ -1,0 +1,131 @@
+package dev.ordeal.workloads.run;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.reach.Gap;
+import dev.ordeal.checker.reach.Reach;
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.plan.Extension;
+import dev.ordeal.workloads.plan.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Prolongs a load in real time while the run has [gaps][Reach#gaps]: it waits for missing answers, and strikes again.
+/// A run in simulated time starts over with a longer plan instead, so that its stored plan repeats it exactly.
+final class Overtime {
+    private static final long SECOND = 1_000_000_000L;
+
+    /// Enough for several slow failovers.
+    private static final long MAX_NANOS = 180 * SECOND;
+
+    /// It waits for the answers of single nodes in steps that double up to this, before it strikes again.
+    private static final long MAX_STEP_NANOS = 4 * SECOND;
+
+    private final Scenario scenario;
+    private final Cluster cluster;
+    private final Recorder recorder;
+    private final RecoveryWait recovery;
+    private final LoadTime load;
+    private final Supplier<History> historySoFar;
+
+    /// The planned strikes, followed by the added ones.
+    private final List<Strike> strikes;
+
+    private @Nullable Strikes current;
+    private long loadStartNanos;
+    private long endNanos;
+
+    Overtime(
+            Scenario scenario,
+            Cluster cluster,
+            Recorder recorder,
+            RecoveryWait recovery,
+            LoadTime load) {
+        this.scenario = scenario;
+        this.cluster = cluster;
+        this.recorder = recorder;
+        this.recovery = recovery;
+        this.load = load;
+        this.historySoFar = recorder.keepOutline();
+        this.strikes = new ArrayList<>(scenario.strikes());
+    }
+
+    boolean isNeeded() {
+        return !gaps().isEmpty();
+    }
+
+    private List<Gap> gaps() {
+        return Reach.of(historySoFar.get()).map(Reach::gaps).orElse(List.of());
+    }
+
+    /// Call it when the planned faults are lifted. Completes when its own are lifted, too.
+    CompletableFuture<Void> run(long loadStartNanos) {
+        this.loadStartNanos = loadStartNanos;
+        LoadTime time = new LoadTime(load.scheduler(), load.waitFor(MAX_NANOS));
+        return recovery.await(time, 0)
+                .thenCompose(recovered -> attempt(0, time))
+                .thenRun(() -> endNanos = load.nanos());
+    }
+
+    private CompletableFuture<Void> attempt(int number, LoadTime time) {
+        long answersBefore = recovery.answers();
+        return awaitAnswers(time, SECOND)
+                .thenCompose(gaps -> {
+                    boolean staysDown =
+                            !recovery.awaitsOverdue() && recovery.answers() == answersBefore;
+                    Optional<Extension> extension = Extension.closing(gaps, scenario, number);
+                    return time.isOver() || staysDown || extension.isEmpty()
+                            ? completedFuture(null)
+                            : strike(extension.get(), time)
+                                    .thenCompose(lifted -> attempt(number + 1, time));
+                });
+    }
+
+    /// Completes with the gaps that waiting has not closed.
+    private CompletableFuture<List<Gap>> awaitAnswers(LoadTime time, long stepNanos) {
+        return time.waitFor(stepNanos)
+                .thenCompose(later -> {
+                    List<Gap> gaps = gaps();
+                    boolean mayHelp =
+                            gaps.stream()
+                                    .anyMatch(gap ->
+                                            gap.cause() == Gap.Cause.NOT_OBSERVED
+                                                    && gap.fault() != null);
+                    return mayHelp && stepNanos < MAX_STEP_NANOS && !time.isOver()
+                            ? awaitAnswers(time, 2 * stepNanos)
+                            : completedFuture(gaps);
+                });
+    }
+
+    private CompletableFuture<Void> strike(Extension extension, LoadTime time) {
+        List<Strike> added = extension.strikesFrom(time.nanos() - loadStartNanos, strikes);
+        strikes.addAll(added);
+        current = new Strikes(cluster, recorder, added, scenario.spec().cluster(), time.over());
+        return current.run(recovery, loadStartNanos);
+    }
+
+    Optional<String> inForce() {
+        return Optional.ofNullable(current).flatMap(Strikes::inForce);
+    }
+
+    /// The plan with the strikes that were added; empty if there are none.
+    Optional<Scenario> extendedPlan() {
+        long planned = scenario.spec().time().toNanos();
+        List<Strike> added =
+                strikes.stream()
+                        .skip(scenario.strikes().size())
+                        .map(strike -> strike.beginningAt(strike.atNanos() - planned))
+                        .toList();
+        if (added.isEmpty()) {
+            return Optional.empty();
+        }
+        long length = Math.max(added.getLast().endNanos(), endNanos - loadStartNanos - planned);
+        return Optional.of(new Extension(added, length).appendedTo(scenario));
+    }
+}

@@ -1,0 +1,232 @@
+package dev.ordeal.workloads.run;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.ordeal.nemesis.Link;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.nemesis.client.Connection;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.client.OperationId;
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.ProbeResult;
+import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.system.NodeStatus;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Registers on three nodes that share one map, as a cluster that accepts every fault. A node is silent while a fault
+/// hits it. Its optional bug is that the node which a fault has hit finds no values for two seconds afterwards.
+final class ToyStore implements Cluster {
+    static final long SECOND = 1_000_000_000L;
+    static final NodeId LEADER = new NodeId("n1");
+
+    /// A request as the clients' side of a sabotage sees it.
+    record Request(NodeId node, Operation operation, double chance, boolean isAfterLoad) {}
+
+    /// Replaces the answers to some requests.
+    record Interception(Predicate<Request> applies, Completion answer, long afterNanos) {}
+
+    final List<Interception> interceptions = new ArrayList<>();
+    boolean hasBug;
+    boolean followersRefuse;
+    long failoverNanos;
+    NodeId namedLeader = LEADER;
+
+    /// So many of the next injections do nothing, which their probes notice.
+    int duds;
+
+    boolean bypassesLinks;
+
+    private final Scheduler time;
+    private final SplittableRandom random;
+    private final Map<String, String> values = new HashMap<>();
+    private final Set<Injection> applied = new HashSet<>();
+    private final Map<NodeId, Long> staleUntil = new HashMap<>();
+    private long silentUntil;
+    private boolean hasLoadBegun;
+    private boolean isAfterLoad;
+    private long lastId;
+
+    ToyStore(Scheduler time, long seed) {
+        this.time = time;
+        this.random = new SplittableRandom(seed);
+    }
+
+    private void call(NodeId node, Operation operation, Consumer<Completion> answer) {
+        Request request = new Request(node, operation, random.nextDouble(), isAfterLoad);
+        for (Interception interception : hasLoadBegun ? interceptions : List.<Interception>of()) {
+            if (interception.applies.test(request)) {
+                time.after(interception.afterNanos, () -> answer.accept(interception.answer));
+                return;
+            }
+        }
+        if (time.nanos() < silentUntil
+                || applied.stream().anyMatch(injection -> victims(injection).contains(node))) {
+            time.after(SECOND, () -> answer.accept(new Completion.Unknown("timed out")));
+        } else {
+            time.after(SECOND / 500, () -> answer.accept(serve(node, operation)));
+        }
+    }
+
+    private Completion serve(NodeId node, Operation operation) {
+        if (followersRefuse && !node.equals(LEADER)) {
+            return new Completion.Failed("not the leader");
+        }
+        if (operation.f().equals("generate")) {
+            return Completion.saw(++lastId, Completion.NO_VERSION);
+        }
+        String key = operation.requiredKey();
+        if (operation.reads()) {
+            boolean isStale = hasBug && time.nanos() < staleUntil.getOrDefault(node, 0L);
+            return Completion.saw(isStale ? null : values.get(key), Completion.NO_VERSION);
+        }
+        boolean isCas = operation.f().equals(Operation.CAS);
+        if (isCas && !Objects.equals(values.get(key), operation.expected())) {
+            return new Completion.Refused(Completion.NO_VERSION);
+        }
+        values.put(key, isCas ? operation.replacement() : operation.text());
+        return Completion.done(Completion.NO_VERSION);
+    }
+
+    private List<NodeId> victims(Injection injection) {
+        if (!injection.nodes().isEmpty()) {
+            return List.copyOf(injection.nodes());
+        }
+        return bypassesLinks
+                ? List.of()
+                : List.of(nodes().stream().filter(injection::centresOn).findFirst().orElse(LEADER));
+    }
+
+    @Override
+    public CompletableFuture<Void> strike(Injection injection) {
+        if (duds-- <= 0) {
+            applied.add(injection);
+            if (victims(injection).contains(LEADER)) {
+                silentUntil = time.nanos() + failoverNanos;
+            }
+        }
+        return completedFuture(null);
+    }
+
+    @Override
+    public CompletableFuture<Void> heal(Injection injection) {
+        if (applied.remove(injection)) {
+            victims(injection).forEach(node -> staleUntil.put(node, time.nanos() + 2 * SECOND));
+        }
+        return completedFuture(null);
+    }
+
+    @Override
+    public CompletableFuture<ProbeResult> probe(Injection injection, boolean expectEffect) {
+        return completedFuture(
+                new ProbeResult(
+                        applied.contains(injection) == expectEffect, "looked at the nodes"));
+    }
+
+    @Override
+    public CompletableFuture<Map<Link, Long>> traffic() {
+        return completedFuture(
+                Link.among(nodes()).stream()
+                        .collect(
+                                Collectors.toMap(
+                                        link -> link, link -> bypassesLinks ? 1 : time.nanos())));
+    }
+
+    @Override
+    public CompletableFuture<Map<NodeId, NodeStatus>> status() {
+        Map<NodeId, NodeStatus> status = new TreeMap<>();
+        for (NodeId node : nodes()) {
+            String role = node.equals(namedLeader) ? "leader" : "follower";
+            status.put(
+                    node,
+                    new NodeStatus(
+                            node,
+                            1,
+                            role,
+                            1,
+                            Optional.of(namedLeader),
+                            0,
+                            0,
+                            0,
+                            "",
+                            new TreeSet<>(),
+                            new TreeSet<>(),
+                            false));
+        }
+        return completedFuture(status);
+    }
+
+    @Override
+    public Connection connect(NodeId node, long process) {
+        return new Connection() {
+            @Override
+            public Optional<OperationId> identify(Operation operation) {
+                return Optional.empty();
+            }
+
+            @Override
+            public void call(Operation operation, Duration timeout, Consumer<Completion> answer) {
+                ToyStore.this.call(node, operation, answer);
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    @Override
+    public void beginLoad() {
+        hasLoadBegun = true;
+    }
+
+    @Override
+    public void calm() {
+        isAfterLoad = true;
+    }
+
+    @Override
+    public Scheduler scheduler() {
+        return time;
+    }
+
+    @Override
+    public List<NodeId> nodes() {
+        return NodeId.first(3);
+    }
+
+    @Override
+    public CompletableFuture<Void> start() {
+        return completedFuture(null);
+    }
+
+    @Override
+    public Optional<String> whyMissing(Control control) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Path nodeDirectory(NodeId node) {
+        return Path.of(node.name());
+    }
+
+    @Override
+    public void close() {}
+}
