@@ -12,7 +12,6 @@ import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.cluster.PublishedHost;
 import dev.ordeal.nemesis.docker.ContainerFaults;
 import dev.ordeal.nemesis.docker.ContainerFiles;
-import dev.ordeal.nemesis.docker.ContainerMounts;
 import dev.ordeal.nemesis.docker.InContainers;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.Attached;
@@ -227,31 +226,23 @@ final class AttachedHost extends PublishedHost<String> {
 
     private ContainerFiles filesOf(NodeId node, String directory) throws IOException {
         InContainers own = (InContainers) system;
-        return new ContainerFiles(own.engine().orElseThrow(), own.container(node), directory);
-    }
-
-    private ContainerMounts mountsOf(NodeId node) throws IOException {
-        InContainers own = (InContainers) system;
-        return new ContainerMounts(
-                own.engine().orElseThrow(), own.container(node), own.mounts(node));
+        return new ContainerFiles(
+                own.engine().orElseThrow(), own.container(node), directory, own.mounts(node));
     }
 
     /// Only the directories of its patterns are copied out of the container.
     @Override
     public SortedMap<String, Long> dataFiles(NodeId node) throws IOException {
         SortedMap<String, Long> lengths = new TreeMap<>();
-        ContainerMounts mounts = mountsOf(node);
         for (String directory :
                 DataFiles.of(spec.system(), node).stream()
                         .map(pattern -> directoryOf(pattern.replaceFirst("[*?\\[{].*", "")))
                         .distinct()
                         .toList()) {
             try {
-                for (var file : filesOf(node, directory).lengths().entrySet()) {
-                    if (mounts.isOwn(directory, file.getKey())) {
-                        lengths.put(directory + "/" + file.getKey(), file.getValue());
-                    }
-                }
+                filesOf(node, directory)
+                        .lengths()
+                        .forEach((file, bytes) -> lengths.put(directory + "/" + file, bytes));
             } catch (NoSuchFileException e) {
                 // The node has not written there yet.
             }
@@ -274,14 +265,7 @@ final class AttachedHost extends PublishedHost<String> {
 
     @Override
     public void overwrite(NodeId node, String file, byte[] bytes) {
-        act(() -> {
-            if (!mountsOf(node).isOwn(directoryOf(file), nameOf(file))) {
-                throw new IOException(
-                        "%s of %s now leads to a file outside of the run, so Ordeal does not change it"
-                                .formatted(file, node));
-            }
-            filesOf(node, directoryOf(file)).write(nameOf(file), bytes);
-        });
+        act(() -> filesOf(node, directoryOf(file)).write(nameOf(file), bytes));
     }
 
     @Override

@@ -1,8 +1,10 @@
 package dev.ordeal.nemesis.docker;
 
+import dev.ordeal.nemesis.docker.ContainerMounts.Mount;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -10,7 +12,11 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /// The files below a directory of a container, which need not run. They go through the engine, because another user may own them.
-public record ContainerFiles(ContainerEngine engine, String container, String directory) {
+/// Those that do not belong to the run alone are neither listed nor written.
+///
+/// @param mounts of the container, with one for its root directory
+public record ContainerFiles(
+        ContainerEngine engine, String container, String directory, List<Mount> mounts) {
     private TarArchiveInputStream open(String path) throws IOException {
         return new TarArchiveInputStream(engine.copyFrom(container, directory + "/" + path));
     }
@@ -25,6 +31,12 @@ public record ContainerFiles(ContainerEngine engine, String container, String di
                 }
             }
         }
+        ContainerMounts resolved = new ContainerMounts(engine, container, mounts);
+        for (String file : List.copyOf(lengths.keySet())) {
+            if (!resolved.isOwn(directory, file)) {
+                lengths.remove(file);
+            }
+        }
         return lengths;
     }
 
@@ -37,6 +49,13 @@ public record ContainerFiles(ContainerEngine engine, String container, String di
 
     /// The file keeps its owner and mode. One that is missing gets those of the directory.
     public void write(String file, byte[] bytes) throws IOException {
+        int name = file.lastIndexOf('/') + 1;
+        if (!new ContainerMounts(engine, container, mounts)
+                .isOwn(directory + "/" + file.substring(0, name), file.substring(name))) {
+            throw new IOException(
+                    "%s/%s now leads to a file outside of the run, so Ordeal does not change it"
+                            .formatted(directory, file));
+        }
         TarArchiveEntry model;
         try {
             model = header(file);

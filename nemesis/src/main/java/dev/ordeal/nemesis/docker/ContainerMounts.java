@@ -32,7 +32,7 @@ public final class ContainerMounts {
     private final Map<Path, Optional<Path>> links = new HashMap<>();
 
     /// @param declared with one for the root directory
-    public ContainerMounts(ContainerEngine engine, String container, List<Mount> declared)
+    ContainerMounts(ContainerEngine engine, String container, List<Mount> declared)
             throws IOException {
         this.engine = engine;
         this.container = container;
@@ -47,7 +47,7 @@ public final class ContainerMounts {
     /// Whether a file belongs to the run alone.
     ///
     /// @param file relative to the directory, and without links
-    public boolean isOwn(String directory, String file) throws IOException {
+    boolean isOwn(String directory, String file) throws IOException {
         if (hasOnlyOwn) {
             return true;
         }

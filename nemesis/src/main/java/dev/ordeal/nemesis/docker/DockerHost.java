@@ -31,6 +31,7 @@ import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.cluster.OldVersionException;
 import dev.ordeal.nemesis.cluster.PublishedHost;
 import dev.ordeal.nemesis.cluster.Watchdog;
+import dev.ordeal.nemesis.docker.ContainerMounts.Mount;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.helper.HelperProgram;
 import dev.ordeal.nemesis.system.Address;
@@ -570,11 +571,13 @@ final class DockerHost extends PublishedHost<String> {
         }
     }
 
+    /// Outside of the node's directory, a link may lead to that of the user.
     private ContainerFiles data(NodeId node) {
         return new ContainerFiles(
                 ContainerEngine.of(site().docker),
                 started(node),
-                INSIDE.resolve("data").toString());
+                INSIDE.resolve("data").toString(),
+                List.of(new Mount(Path.of("/"), false), new Mount(INSIDE, true)));
     }
 
     @Override
