@@ -108,7 +108,8 @@ final class CommandEngine implements ContainerEngine {
             String error =
                     new String(copy.getErrorStream().readAllBytes(), StandardCharsets.UTF_8)
                             .strip();
-            throw error.matches("(?s).*(Could not find the file|No such container:path).*")
+            throw error.matches(
+                            "(?s).*(Could not find the file|No such container:path|daemon: no such file).*")
                     ? new NoSuchFileException(path)
                     : new IOException("docker cp failed: " + error);
         }

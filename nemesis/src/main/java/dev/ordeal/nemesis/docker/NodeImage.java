@@ -43,7 +43,9 @@ record NodeImage(String name) {
     private static final String REPOSITORY = "ordeal-node";
 
     /// The tag of images that are made here; others, such as the one for compose, have other tags.
-    private static final Pattern OURS = Pattern.compile(REPOSITORY + ":[0-9a-f]{16}");
+    /// Podman puts a registry before it.
+    private static final Pattern OURS =
+            Pattern.compile("(localhost/|docker\\.io/library/)?" + REPOSITORY + ":[0-9a-f]{16}");
 
     /// The Debian release that a Dockerfile has as its default base.
     private static final Pattern DEFAULT_BASE = Pattern.compile("BASE_IMAGE=debian:([a-z]+)");
@@ -147,7 +149,7 @@ record NodeImage(String name) {
                         .exec();
         for (Image image : ofFolder) {
             for (String tag : image.getRepoTags() == null ? new String[0] : image.getRepoTags()) {
-                if (OURS.matcher(tag).matches() && !tag.equals(newest)) {
+                if (OURS.matcher(tag).matches() && !tag.endsWith(newest)) {
                     try {
                         docker.removeImageCmd(tag).exec();
                     } catch (ConflictException | NotFoundException e) {
