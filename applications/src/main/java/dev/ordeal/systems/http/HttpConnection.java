@@ -59,17 +59,16 @@ final class HttpConnection implements AutoCloseable {
     /// Sends a request, and reads the head of its response.
     ///
     /// @param json the body; empty: there is none
-    /// @param host the header `Host`; empty: the server's address
+    /// @param given further headers
     /// @throws HttpTimeoutException after the deadline, here or when the body is read
-    Response ask(String method, String path, byte[] json, String host, long deadlineNanos)
+    Response ask(
+            String method, String path, byte[] json, Map<String, String> given, long deadlineNanos)
             throws IOException {
-        Map<String, String> headers = new TreeMap<>();
+        Map<String, String> headers = new TreeMap<>(given);
         if (json.length > 0) {
             headers.put("Content-Type", "application/json");
         }
-        if (!host.isEmpty()) {
-            headers.put("Host", host);
-        }
+
         write(method, path, headers, json, deadlineNanos);
         return response(method, deadlineNanos);
     }

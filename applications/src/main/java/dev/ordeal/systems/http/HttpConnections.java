@@ -1,5 +1,6 @@
 package dev.ordeal.systems.http;
 
+import dev.ordeal.nemesis.jvm.ProcessLocal;
 import dev.ordeal.nemesis.system.Address;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -13,7 +14,9 @@ import java.util.Optional;
 /// Keeps connections for the next request.
 final class HttpConnections {
     /// Older ones are closed, so that those to nodes of earlier runs do not stay.
-    private static final long IDLE_NANOS = 250_000_000L;
+    /// In real time it outlasts the gap between two polls, but not the shortest usual keep-alive of servers. In
+    /// simulation, stored plans depend on it.
+    private final long idleNanos = ProcessLocal.isSimulated() ? 250_000_000L : 1_500_000_000L;
 
     private record Idle(HttpConnection connection, long sinceNanos) {}
 
@@ -57,7 +60,7 @@ final class HttpConnections {
         long now = System.nanoTime();
         for (var each = idle.iterator(); each.hasNext(); ) {
             Idle next = each.next();
-            if (now - next.sinceNanos > IDLE_NANOS) {
+            if (now - next.sinceNanos > idleNanos) {
                 next.connection.close();
                 each.remove();
             }

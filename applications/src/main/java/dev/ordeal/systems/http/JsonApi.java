@@ -3,12 +3,14 @@ package dev.ordeal.systems.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.jvm.ProcessLocal;
 import dev.ordeal.nemesis.system.Address;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 
 /// A client of a server with a JSON API over HTTP.
@@ -27,7 +29,26 @@ public record JsonApi(Address server, String paths, String olderPaths) {
     ///
     /// @throws IOException also if the response is an error; its text is the message
     public JsonNode get(String path, Duration timeout) throws IOException {
-        return ask("GET", path, new byte[0], "", timeout, JsonApi::answer);
+        return ask("GET", path, new byte[0], Map.of(), timeout, JsonApi::answer);
+    }
+
+    /// Sends a request with these headers and no body, and returns the body of the response.
+    ///
+    /// @throws IOException also if its status is not 200
+    @Internal
+    public byte[] send(String method, String path, Map<String, String> headers, Duration timeout)
+            throws IOException {
+        return ask(
+                method,
+                path,
+                new byte[0],
+                headers,
+                timeout,
+                (connection, response) -> {
+                    byte[] body = body(response);
+                    release(connection, response);
+                    return body;
+                });
     }
 
     Optional<String> textIfSuccessful(String path, String host, Duration timeout)
@@ -36,7 +57,7 @@ public record JsonApi(Address server, String paths, String olderPaths) {
                 "GET",
                 path,
                 new byte[0],
-                host,
+                host.isEmpty() ? Map.of() : Map.of("Host", host),
                 timeout,
                 (connection, response) -> {
                     String body = new String(response.readAllBytes(), StandardCharsets.UTF_8);
@@ -49,7 +70,7 @@ public record JsonApi(Address server, String paths, String olderPaths) {
     ///
     /// @throws IOException also if the response is an error; its text is the message
     public JsonNode post(String path, Object body, Duration timeout) throws IOException {
-        return ask("POST", path, JSON.writeValueAsBytes(body), "", timeout, JsonApi::answer);
+        return ask("POST", path, JSON.writeValueAsBytes(body), Map.of(), timeout, JsonApi::answer);
     }
 
     /// Sends a POST request whose response is a stream of answers, which ends at the latest after the time-out.
@@ -59,7 +80,7 @@ public record JsonApi(Address server, String paths, String olderPaths) {
                 "POST",
                 path,
                 JSON.writeValueAsBytes(body),
-                "",
+                Map.of(),
                 timeout,
                 (connection, response) -> JSON.readerFor(JsonNode.class).readValues(response));
     }
@@ -94,14 +115,15 @@ public record JsonApi(Address server, String paths, String olderPaths) {
             String method,
             String path,
             byte[] body,
-            String host,
+            Map<String, String> headers,
             Duration timeout,
             Reader<T> reader)
             throws IOException {
         long deadline = System.nanoTime() + timeout.toNanos();
         HttpConnection connection = CONNECTIONS.get().to(server, timeout);
         try {
-            HttpConnection.Response response = connection.ask(method, path, body, host, deadline);
+            HttpConnection.Response response =
+                    connection.ask(method, path, body, headers, deadline);
             if (response.status != 404 || olderPaths.isEmpty() || !path.startsWith(paths)) {
                 return reader.read(connection, response);
             }
@@ -113,18 +135,22 @@ public record JsonApi(Address server, String paths, String olderPaths) {
         }
         Duration left = Duration.ofNanos(deadline - System.nanoTime());
         String older = olderPaths + path.substring(paths.length());
-        return new JsonApi(server).ask(method, older, body, host, left, reader);
+        return new JsonApi(server).ask(method, older, body, headers, left, reader);
     }
 
     private static JsonNode answer(HttpConnection connection, HttpConnection.Response response)
             throws IOException {
+        JsonNode answer = JSON.readTree(body(response));
+        release(connection, response);
+        return answer;
+    }
+
+    private static byte[] body(HttpConnection.Response response) throws IOException {
         if (response.status != 200) {
             String text = new String(response.readAllBytes(), StandardCharsets.UTF_8);
             throw new IOException("HTTP %s: %s".formatted(response.status, text.strip()));
         }
-        JsonNode answer = JSON.readTree(response.readAllBytes());
-        release(connection, response);
-        return answer;
+        return response.readAllBytes();
     }
 
     /// Call it when the whole response has been read.

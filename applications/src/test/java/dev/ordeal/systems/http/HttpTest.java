@@ -68,7 +68,7 @@ final class HttpTest {
                 HttpConnection connection = new HttpConnection(server.address(), LONG)) {
             for (int i = 0; i < 3; i++) {
                 long deadline = System.nanoTime() + LONG.toNanos();
-                var response = connection.ask("GET", "/", new byte[0], "", deadline);
+                var response = connection.ask("GET", "/", new byte[0], Map.of(), deadline);
                 String body = new String(response.readAllBytes(), UTF_8);
                 seen.add(response.status + " " + body + " " + response.isLast());
             }

@@ -8,12 +8,9 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ClockReading;
 import dev.ordeal.nemesis.system.NodeStatus;
-import dev.ordeal.systems.http.Http;
+import dev.ordeal.systems.http.JsonApi;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +27,7 @@ record AdminPort(Address address, Path token) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     boolean answersOk(Duration timeout) throws IOException {
-        return send("GET", "/health", timeout).statusCode() == 200;
+        return send("GET", "/health", timeout).length > 0;
     }
 
     NodeStatus status(Duration timeout) throws IOException {
@@ -67,7 +64,7 @@ record AdminPort(Address address, Path token) {
 
     /// Changes something on the node.
     void change(String path, Duration timeout) throws IOException {
-        okay("POST", path, timeout);
+        send("POST", path, timeout);
     }
 
     boolean flag(String path, Map<String, String> query, String name, Duration timeout)
@@ -83,21 +80,7 @@ record AdminPort(Address address, Path token) {
     }
 
     private JsonNode json(String pathAndQuery, Duration timeout) throws IOException {
-        return JSON.readTree(okay("GET", pathAndQuery, timeout));
-    }
-
-    private String okay(String method, String pathAndQuery, Duration timeout) throws IOException {
-        HttpResponse<String> response = send(method, pathAndQuery, timeout);
-        if (response.statusCode() != 200) {
-            throw new IOException(
-                    address
-                            + pathAndQuery
-                            + " answered "
-                            + response.statusCode()
-                            + " "
-                            + response.body().strip());
-        }
-        return response.body();
+        return JSON.readTree(send("GET", pathAndQuery, timeout));
     }
 
     private static JsonNode required(JsonNode answer, String name) throws IOException {
@@ -108,19 +91,16 @@ record AdminPort(Address address, Path token) {
         return value;
     }
 
-    private HttpResponse<String> send(String method, String pathAndQuery, Duration timeout)
-            throws IOException {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create("http://" + address + pathAndQuery))
-                        .method(method, HttpRequest.BodyPublishers.noBody());
+    private byte[] send(String method, String pathAndQuery, Duration timeout) throws IOException {
+        Map<String, String> headers = Map.of();
         if (Files.exists(token)) {
             String secret = Files.readString(token).strip();
             // A power failure can leave zeros there, until the node starts again.
             if (secret.chars().anyMatch(Character::isISOControl)) {
                 throw new IOException("the node has not written its token yet");
             }
-            request.header("Authorization", "Bearer " + secret);
+            headers = Map.of("Authorization", "Bearer " + secret);
         }
-        return Http.send(request, HttpResponse.BodyHandlers.ofString(), timeout);
+        return new JsonApi(address).send(method, pathAndQuery, headers, timeout);
     }
 }

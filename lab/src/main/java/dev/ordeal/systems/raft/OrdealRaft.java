@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.OperationId;
+import dev.ordeal.nemesis.jvm.ProcessLocal;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ArchivedClasses;
 import dev.ordeal.nemesis.system.BuiltFromSources;
@@ -99,6 +100,9 @@ public record OrdealRaft(
                     "-Xms48m",
                     "-Xmx192m",
                     "-XX:-UsePerfData");
+
+    private static final ProcessLocal<SharedChannels> CHANNELS =
+            new ProcessLocal<>(SharedChannels::new);
 
     public OrdealRaft {
         settings = followed(settings);
@@ -277,8 +281,11 @@ public record OrdealRaft(
     @Override
     public Client open(Placement placement, long process) {
         Address address = placement.address(CLIENT);
+        // In simulation, the connections are part of what a stored plan repeats.
         return new RaftClient(
-                new ServiceClient(address.host(), address.port()),
+                ProcessLocal.isSimulated()
+                        ? new ServiceClient(address.host(), address.port())
+                        : CHANNELS.get().open(address),
                 process,
                 sessions.equals(SessionLimits.DEFAULT));
     }

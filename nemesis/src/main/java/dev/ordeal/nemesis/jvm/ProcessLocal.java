@@ -18,8 +18,13 @@ public final class ProcessLocal<T> {
         this.initial = initial;
     }
 
+    /// Whether the current process is one in virtual time.
+    public static boolean isSimulated() {
+        return ProgramWithStreams.isNeeded();
+    }
+
     public synchronized T get() {
-        Object simulation = ProgramWithStreams.isNeeded() ? Simulation.here() : null;
+        Object simulation = isSimulated() ? Simulation.here() : null;
         if (value == null || !Objects.equals(owner, simulation)) {
             value = initial.get();
             owner = simulation;
