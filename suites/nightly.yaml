@@ -11,9 +11,6 @@ campaigns:
     run: [register, append]
     cluster: docker
     faults: "partition,kill,pause,clock"
-    nodes: 3
-    rate: 50
-    clients: 60
     time: 40s
     weight: 4
   processes:
@@ -21,8 +18,6 @@ campaigns:
     cluster: process
     faults: ["partition,kill,pause,clock", "membership,kill:leader", "network,pause"]
     nodes: [3, 5]
-    rate: 50
-    clients: 60
     time: 40s
     weight: 3
   fixed bugs:            # the smallest runs that showed planted bugs, without the bugs
@@ -32,9 +27,6 @@ campaigns:
     cluster: docker
     upgrade-from: "2361dd8d3990ea5187fd90dc965a759dc7daa7e7"
     faults: "partition,kill"
-    nodes: 3
-    rate: 50
-    clients: 60
     time: 40s
   seeds:                 # last, because its short runs fill whatever time is left
     sim: [register, append, sus]

@@ -18,6 +18,7 @@ import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SpareClients;
 import dev.ordeal.workloads.regression.Regression;
 import dev.ordeal.workloads.regression.RegressionFile;
 import dev.ordeal.workloads.regression.Retest;
@@ -31,6 +32,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// Tests a whole replicated system, like `ordeal run`: it starts the nodes, clients work, faults strike and are lifted, and the
@@ -47,8 +50,8 @@ public final class SystemOrdeal {
     private FaultPace pace = FaultPace.USUAL;
     private Duration timeout = Duration.ofSeconds(RunDefaults.TIMEOUT_SECONDS);
     private int nodes;
-    private int clients = RunDefaults.CLIENTS;
-    private double rate = RunDefaults.RATE;
+    private OptionalInt clients = OptionalInt.empty();
+    private OptionalDouble rate = OptionalDouble.empty();
     private int keys = RunDefaults.KEYS;
     private boolean hasFixedKeys;
     private ClusterKind cluster = RunDefaults.CLUSTER;
@@ -111,13 +114,13 @@ public final class SystemOrdeal {
     }
 
     public SystemOrdeal clients(int number) {
-        clients = number;
+        clients = OptionalInt.of(number);
         return this;
     }
 
-    /// Sets the operations in a second, of all clients together; by default 150.
+    /// Sets the operations in a second, of all clients together. By default it is 150, or as much of that as real nodes sustain.
     public SystemOrdeal rate(double perSecond) {
-        rate = perSecond;
+        rate = OptionalDouble.of(perSecond);
         return this;
     }
 
@@ -183,6 +186,7 @@ public final class SystemOrdeal {
                                                     folder)
                                             .repeatedBy("-Dordeal.seed=" + seed)
                                             .on(clusters)
+                                            .choosingRate(rate.isEmpty())
                                             .adapting(this::possible));
         } finally {
             Instances.remove(name);
@@ -200,8 +204,8 @@ public final class SystemOrdeal {
                         time,
                         seed,
                         nodes,
-                        clients,
-                        rate,
+                        clients.orElse(RunDefaults.CLIENTS),
+                        rate.orElse(RunDefaults.RATE),
                         keys,
                         timeout,
                         cluster,
@@ -214,6 +218,9 @@ public final class SystemOrdeal {
     private Scenario planned(RunSpec spec, Conditions conditions) {
         Scenario scenario =
                 Scenario.of(spec, conditions).with(RunPlan.of(spec, OperationMix.NONE, pace));
+        if (clients.isEmpty()) {
+            scenario = SpareClients.addedTo(scenario);
+        }
         return Goals.requesting(faults, hasFixedKeys ? scenario : scenario.retiringKeysIfLong());
     }
 
@@ -256,7 +263,7 @@ public final class SystemOrdeal {
 
     /// The scenario with the faults that the cluster can inject: a kind is short for all its variants that are possible there.
     private Scenario possible(Scenario scenario, Cluster nodes) {
-        RunSpec spec = scenario.spec();
+        RunSpec spec = clients.isEmpty() ? SpareClients.removedFrom(scenario) : scenario.spec();
         List<Fault> possible =
                 Faults.parse(
                         faults,

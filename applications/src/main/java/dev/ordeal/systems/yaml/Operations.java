@@ -144,6 +144,10 @@ final class Operations {
         return sessions.isNeededBy(byName);
     }
 
+    boolean hasAccounts() {
+        return sessions.hasAccounts(byName);
+    }
+
     SessionRules sessionRules() {
         return sessions.rules(byName);
     }

@@ -1,6 +1,7 @@
 package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.systems.operations.Call;
 import dev.ordeal.systems.operations.DescribedOperation;
 import dev.ordeal.systems.operations.Flow;
 import dev.ordeal.systems.operations.HttpCall;
@@ -167,15 +168,24 @@ final class SessionReader {
     boolean isNeededBy(Map<String, DescribedOperation> operations) {
         return sendsCookies
                 || !environment.isEmpty()
-                || !logins.isEmpty()
-                || operations.values().stream()
-                        .flatMap(operation -> Stream.of(operation.call(), operation.ifAbsent()))
+                || hasAccounts(operations)
+                || calls(operations)
                         .anyMatch(call ->
                                 call instanceof Flow
                                         || (call instanceof HttpCall request
-                                                && !request.isSingleRequest())
-                                        || (call != null
-                                                && call.variables().contains(Variables.CLIENT)));
+                                                && !request.isSingleRequest()));
+    }
+
+    /// Whether clients log in, or send their number.
+    boolean hasAccounts(Map<String, DescribedOperation> operations) {
+        return !logins.isEmpty()
+                || calls(operations).anyMatch(call -> call.variables().contains(Variables.CLIENT));
+    }
+
+    private static Stream<Call> calls(Map<String, DescribedOperation> operations) {
+        return operations.values().stream()
+                .flatMap(operation -> Stream.of(operation.call(), operation.ifAbsent()))
+                .filter(Objects::nonNull);
     }
 
     SessionRules rules(Map<String, DescribedOperation> operations) {

@@ -443,6 +443,11 @@ class YamlSystem extends DescribedSystem
     }
 
     @Override
+    public boolean hasAccounts() {
+        return description.load.operations.hasAccounts();
+    }
+
+    @Override
     public int maxTimeouts() {
         return sessions == null
                 ? 1

@@ -70,7 +70,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         footer = {
             "",
             "To test the built-in Raft service in Docker:",
-            "  ordeal run register --cluster docker --faults partition,kill,pause,clock --nodes 3 --rate 50 --clients 60",
+            "  ordeal run register --cluster docker --faults partition,kill,pause,clock",
             "",
             "To find the bug in an example:",
             "  ordeal init --example store",

@@ -32,6 +32,11 @@ public interface ClientSessions {
     /// Each request has the whole timeout, so an operation may take this many timeouts before its client counts as hanging.
     int maxTimeouts();
 
+    /// Whether each client stands for a user. Further clients may then lack an account, so Ordeal adds none by itself.
+    default boolean hasAccounts() {
+        return false;
+    }
+
     /// Lets all clients write what they send and receive, and send no request twice. Called before [#beginRun].
     void transcribeTo(Transcript transcript);
 }

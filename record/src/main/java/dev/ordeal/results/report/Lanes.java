@@ -99,8 +99,10 @@ record Lanes(List<String> labels, Map<Integer, Integer> lanes, Map<Integer, Long
     }
 
     private static List<List<Life>> byClient(List<Life> lives, int clients) {
+        // Spare clients that never stepped in get no lane.
+        long used = 1 + lives.stream().mapToLong(life -> life.number() % clients).max().orElse(0);
         List<List<Life>> lanes =
-                Stream.generate(() -> (List<Life>) new ArrayList<Life>()).limit(clients).toList();
+                Stream.generate(() -> (List<Life>) new ArrayList<Life>()).limit(used).toList();
         lives.forEach(life -> lanes.get((int) (life.number() % clients)).add(life));
         return lanes;
     }

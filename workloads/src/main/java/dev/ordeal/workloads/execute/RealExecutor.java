@@ -2,19 +2,26 @@ package dev.ordeal.workloads.execute;
 
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordDigests;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SpareClients;
+import dev.ordeal.workloads.plan.Thinning;
+import dev.ordeal.workloads.run.ChosenRate;
 import dev.ordeal.workloads.run.Runner;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /// Runs plans in real time: on processes, in network namespaces or containers, or on attached nodes.
@@ -77,11 +84,36 @@ record RealExecutor(Cancellation cancellation) implements Executor {
                 cancellation.onCancel(() -> loop.after(0, runner::interrupt));
         try (interrupt) {
             loop.runUntil(runner.start());
+            if (session.choosesRate) {
+                loop.runUntil(runner.warmUp());
+                runner.chosenRate()
+                        .ifPresent(rate ->
+                                session.replan(Thinning.toRate(session.plan(), rate.perSecond())));
+            }
+            announceLoad(session, runner.chosenRate().isPresent());
             // Only now the system is certainly downloaded and knows its version, on which its
             // reservations depend.
             session.writeFacts(originNanos);
             session.directory().publish();
             loop.runUntil(runner.run());
+            runner.chosenRate()
+                    .flatMap(ChosenRate::slowdown)
+                    .ifPresent(note -> session.writeFacts(originNanos, List.of(note)));
+        }
+    }
+
+    /// Tells the rate and the clients, if the run has chosen one of them.
+    private static void announceLoad(Session session, boolean hasChosenRate) {
+        RunSpec spec = session.plan().spec();
+        if (hasChosenRate || SpareClients.removedFrom(session.plan()).clients() < spec.clients()) {
+            session.notes.accept(
+                    "the load has a rate of %s operations per second%s, and %s"
+                            .formatted(
+                                    BigDecimal.valueOf(spec.rate())
+                                            .stripTrailingZeros()
+                                            .toPlainString(),
+                                    hasChosenRate ? ", chosen in the warm-up" : "",
+                                    Plural.of(spec.clients(), "client")));
         }
     }
 

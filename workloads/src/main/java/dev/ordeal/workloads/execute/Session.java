@@ -27,6 +27,7 @@ import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.workloads.plan.Extension;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -76,6 +77,7 @@ public final class Session {
     Consumer<String> progress = line -> {};
     boolean isOfSearch;
     boolean isTentative;
+    boolean choosesRate;
 
     /// Null unless the run is [#tentative], and has reached its end.
     Outcome.@Nullable Trace trace;
@@ -147,6 +149,13 @@ public final class Session {
 
     public Session adapting(Adaptation toCluster) {
         adaptation = toCluster;
+        return this;
+    }
+
+    /// Says whether the user has left the rate open. A run on real nodes then takes the plan's rate as an upper limit, and
+    /// stores its plan with the rate that it has chosen.
+    public Session choosingRate(boolean isOpen) {
+        choosesRate = isOpen && RunDefaults.fitsLoadToMachine(scenario.spec());
         return this;
     }
 
@@ -248,7 +257,7 @@ public final class Session {
     }
 
     /// The plan; once the cluster exists, the part of it that the cluster can run.
-    Scenario plan() {
+    public Scenario plan() {
         return scenario;
     }
 

@@ -112,7 +112,7 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
                 spec.withTime(spec.time().plus(more)),
                 scenario.plan()
                         .extended(
-                                spec,
+                                SpareClients.removedFrom(scenario),
                                 more,
                                 strikesFrom(spec.time().toNanos(), scenario.strikes())));
     }

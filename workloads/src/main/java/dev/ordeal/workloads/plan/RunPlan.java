@@ -202,6 +202,19 @@ public record RunPlan(
                 .toList();
     }
 
+    /// Draws the operations of a warm-up. Their values differ from those of the load and of its extensions.
+    public static List<Arrival> warmUp(RunSpec spec, Duration time) {
+        SplittableRandom random = new SplittableRandom(spec.seed() * 31);
+        Supplier<String> fresh = fresh(new AtomicInteger(VALUES / 100 * 99), Texts.PLAIN, 0);
+        return arrivals(
+                spec.withTime(time),
+                keys(spec, Load.PLAIN),
+                OperationMix.NONE,
+                fresh,
+                random.split(),
+                random.split());
+    }
+
     /// Draws an extension of the load, for a run that must last longer than planned. It is as long as the planned load, and its
     /// values differ from all earlier ones.
     ///

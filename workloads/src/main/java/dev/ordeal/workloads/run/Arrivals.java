@@ -1,10 +1,12 @@
 package dev.ordeal.workloads.run;
 
+import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Begins each operation of the load at its planned time, even if earlier ones are open (an open loop). If no client is
@@ -21,6 +23,9 @@ final class Arrivals {
     /// Null unless the load consists of test commands that back off.
     private final @Nullable Backoff backoff;
 
+    /// Null unless the run chooses its rate.
+    private final @Nullable RateControl rate;
+
     private int arrived;
     private int skipped;
 
@@ -30,7 +35,9 @@ final class Arrivals {
             RunKeys keys,
             LoadTime load,
             RecoveryWait recoveryWait,
-            @Nullable TemplateLoad templates) {
+            @Nullable TemplateLoad templates,
+            @Nullable RateControl rate) {
+        this.rate = rate;
         this.clients = clients;
         this.keys = keys;
         this.load = load;
@@ -70,7 +77,8 @@ final class Arrivals {
                         load.scheduler().after(wait, () -> arrive(arrivals, startedNanos, rest));
                 return;
             }
-            if (!recoveryWait.admitsOperation(startedNanos + arrival.atNanos())) {
+            if ((rate != null && !rate.admitsOperation())
+                    || !recoveryWait.admitsOperation(startedNanos + arrival.atNanos())) {
                 continue;
             }
             arrived++;
@@ -78,9 +86,14 @@ final class Arrivals {
                 templates.arrive(arrival.operation());
                 continue;
             }
-            Optional<ClientSlot> free = clients.free(arrival.slot(), arrival.operation());
+            Optional<ClientSlot> free =
+                    clients.free(arrival.slot(), arrival.operation())
+                            .or(() -> clients.spare(arrival.slot(), arrival.operation()));
             if (free.isEmpty() || !begin(free.get(), arrival)) {
                 skipped++;
+                if (rate != null) {
+                    rate.noteSkipped();
+                }
             }
         }
     }
@@ -91,12 +104,16 @@ final class Arrivals {
             return false;
         }
         KeyRotation.Routed routed = keys.route(arrival.operation());
+        Consumer<Completion> onEnd =
+                rate == null
+                        ? routed.onEnd()
+                        : routed.onEnd().andThen(rate.track(client.node(), routed.operation()));
         clients.begin(
                 client,
                 routed.operation(),
                 arrival.retries(),
                 completion -> {
-                    routed.onEnd().accept(completion);
+                    onEnd.accept(completion);
                     if (backoff != null) {
                         backoff.note(client.node(), completion, load.nanos());
                     }

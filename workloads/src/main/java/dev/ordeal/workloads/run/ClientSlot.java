@@ -46,6 +46,11 @@ final class ClientSlot implements AutoCloseable {
         paused = true;
     }
 
+    /// Whether its last operation has failed, and it pauses because of that.
+    boolean backsOff() {
+        return paused && connection == null;
+    }
+
     void resume() {
         paused = false;
     }

@@ -55,6 +55,9 @@ final class Clients implements AutoCloseable {
     /// So many of the first clients may take any operation. The others only take those of episodes.
     private final int shared;
 
+    /// So many of those take operations in turn. The others only step in for a busy one.
+    private final int regular;
+
     /// The open operations, in the order in which they began; at most one for each client.
     private final List<Call> open = new ArrayList<>();
 
@@ -79,10 +82,11 @@ final class Clients implements AutoCloseable {
     private @Nullable Duration longTimeout;
 
     Clients(RunSpec spec, Cluster cluster, Recorder recorder) {
-        this(spec, cluster, recorder, List.of());
+        this(spec, cluster, recorder, List.of(), 0);
     }
 
-    Clients(RunSpec spec, Cluster cluster, Recorder recorder, List<Episode> episodes) {
+    /// @param spares how many of the specified clients are [spare][dev.ordeal.workloads.plan.SpareClients]
+    Clients(RunSpec spec, Cluster cluster, Recorder recorder, List<Episode> episodes, int spares) {
         this.spec = spec;
         this.scheduler = cluster.scheduler();
         this.recorder = recorder;
@@ -108,6 +112,10 @@ final class Clients implements AutoCloseable {
             count = 2 * mostOpen * nodes.size();
         }
         shared = count;
+        regular =
+                spares == 0
+                        ? count
+                        : Math.min(count, Math.max(nodes.size(), spec.clients() - spares));
         int rows =
                 episodes.stream()
                         .flatMap(episode -> episode.requests().stream())
@@ -176,15 +184,39 @@ final class Clients implements AutoCloseable {
         if (open.size() >= mostOpen) {
             return Optional.empty();
         }
-        boolean onlyReads = spec.onlyReads(preferred % shared, nodes.size());
-        for (int i = 0; i < shared; i++) {
-            int other = (preferred + i) % shared;
+        boolean onlyReads = onlyReads(preferred % regular);
+        for (int i = 0; i < regular; i++) {
+            int other = (preferred + i) % regular;
             ClientSlot slot = slots.get(other);
             if (slot.free()
-                    && spec.onlyReads(other, nodes.size()) == onlyReads
+                    && onlyReads(other) == onlyReads
                     && (onlyReads || !isReserved(slot, operation))
                     && cluster.serves(slot.node(), operation.f())) {
                 return Optional.of(slot);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean onlyReads(int client) {
+        return regular >= 2 * nodes.size() && spec.onlyReads(client, nodes.size());
+    }
+
+    /// Selects a spare client, if possible at the node of the preferred client. A node that has just refused a client gets
+    /// no further ones, because each would only open another connection.
+    Optional<ClientSlot> spare(int preferred, Operation operation) {
+        for (int i = 0; regular < shared && i < nodes.size(); i++) {
+            int place = (preferred + i) % nodes.size();
+            for (int client = place;
+                    client < shared && !slots.get(client).backsOff();
+                    client += nodes.size()) {
+                ClientSlot slot = slots.get(client);
+                if (client >= regular
+                        && slot.free()
+                        && !isReserved(slot, operation)
+                        && cluster.serves(slot.node(), operation.f())) {
+                    return Optional.of(slot);
+                }
             }
         }
         return Optional.empty();
@@ -349,7 +381,8 @@ final class Clients implements AutoCloseable {
     }
 
     private long pauseAfterFailureNanos() {
-        boolean isDown = failuresSinceAnswer / slots.size() >= FAILURES_OF_OUTAGE;
+        boolean isDown =
+                failuresSinceAnswer / (slots.size() - (shared - regular)) >= FAILURES_OF_OUTAGE;
         return isDown && spec.cluster().isRealTime() ? IN_OUTAGE_NANOS : AFTER_FAILURE_NANOS;
     }
 

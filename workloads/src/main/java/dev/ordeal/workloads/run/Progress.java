@@ -17,7 +17,8 @@ public record Progress(
         long unknown,
         Optional<String> fault,
         Optional<String> leader,
-        Optional<ViolationSeen> violation) {
+        Optional<ViolationSeen> violation,
+        boolean isWarmingUp) {
     /// One line for the user.
     ///
     /// @param cause what the start waits for, if that is known
@@ -26,7 +27,10 @@ public record Progress(
         String starting = asked ? "waiting for the first answers" : "starting the nodes";
         String stage =
                 switch (phase) {
-                    case START -> cause.map("waiting for "::concat).orElse(starting);
+                    case START ->
+                            isWarmingUp
+                                    ? "warming up"
+                                    : cause.map("waiting for "::concat).orElse(starting);
                     case LOAD ->
                             leftNanos == 0
                                     ? "waiting for the remaining faults"

@@ -31,6 +31,7 @@ import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.workloads.run.DraftHistory.Part;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,7 @@ final class Recorder {
     /// Follows the faults in force.
     final LeaseProbe leaseProbe = new LeaseProbe();
 
+    private final Set<Integer> hinderingStrikes = new HashSet<>();
     private final HistoryLog history;
     private final Scheduler scheduler;
     private final long originNanos;
@@ -195,6 +197,11 @@ final class Recorder {
         }
     }
 
+    /// Whether a fault is in force that may keep nodes from answering.
+    boolean hasHinderingFault() {
+        return !hinderingStrikes.isEmpty();
+    }
+
     RunPhase phase() {
         return phase;
     }
@@ -291,6 +298,9 @@ final class Recorder {
                 directions(injection instanceof Injection.Impaired it ? it.links() : Set.of());
         List<String> nodes = names(injection.nodes());
         nemesis(new FaultInjected(now(), fault(strike), nodes, cut, impaired));
+        if (!(injection instanceof Injection.ClockSkew)) {
+            hinderingStrikes.add(strike.id());
+        }
         leaseProbe.noteStruck(strike, injection, scheduler.nanos());
     }
 
@@ -306,6 +316,7 @@ final class Recorder {
     /// @param back the affected nodes that work again
     void lifted(Strike strike, Collection<NodeId> back) {
         nemesis(new NemesisEvent.FaultLifted(now(), fault(strike), names(back)));
+        hinderingStrikes.remove(strike.id());
         leaseProbe.noteLifted(strike);
     }
 

@@ -21,6 +21,8 @@ import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SpareClients;
+import dev.ordeal.workloads.plan.Thinning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ```
 /// start    start the nodes; wait for a leader, and for answers to a change and a read
+/// warm-up  only if asked: send operations, to find a rate that the system sustains
 /// load     begin operations and inject faults as planned, or carry out the episodes
 /// heal     lift every fault; wait for answers to a read, and then to a change of its key
 /// final    read every key through several nodes; probe the keys that owe an answer; wait until all nodes have applied the same entries
@@ -58,6 +61,10 @@ public final class Runner {
 
     private final Scenario scenario;
     private final RunSpec spec;
+
+    /// Without the spare clients, which get no planned operations.
+    private final RunSpec regularSpec;
+
     private final RunPlan plan;
     private final Cluster cluster;
     private final Scheduler scheduler;
@@ -88,6 +95,9 @@ public final class Runner {
 
     /// Completes when the faults are lifted: first the planned ones, and then those of the overtime.
     private CompletableFuture<Void> faults = completedFuture(null);
+
+    /// Null unless the run [chooses its rate][#warmUp].
+    private @Nullable RateControl rate;
 
     private long loadEndsNanos;
     private String loadEnded = LoadEnded.ON_TIME;
@@ -124,7 +134,14 @@ public final class Runner {
         }
         boolean recordsGaps = cluster.tellsLeaders() && !spec.nodesRecordElections();
         this.leaders = new LeaderWatch(cluster, recorder, recordsGaps);
-        this.clients = new Clients(spec, cluster, recorder, plan.episodes());
+        this.regularSpec = SpareClients.removedFrom(scenario);
+        this.clients =
+                new Clients(
+                        spec,
+                        cluster,
+                        recorder,
+                        plan.episodes(),
+                        spec.clients() - regularSpec.clients());
         this.recoveryWait = RecoveryWait.of(scenario, clients);
         this.episodes = new EpisodeRunner(spec, cluster, clients, recorder, loadOver);
         this.readiness = new Readiness(scenario, cluster, clients, recorder);
@@ -201,6 +218,56 @@ public final class Runner {
                 cause instanceof RunException
                         ? new ClusterException(String.valueOf(cause.getMessage()))
                         : cause);
+    }
+
+    /// Sends a rising load, and chooses the rate of the run from the answers. Call it between [#start] and [#run].
+    public CompletableFuture<Void> warmUp() {
+        if (cut.isDone()) {
+            return cut;
+        }
+        RateControl control =
+                new RateControl(
+                        spec.rate(),
+                        spec.operationTimeout(),
+                        scheduler,
+                        recorder::hasHinderingFault);
+        rate = control;
+        CompletableFuture<Void> warm =
+                polling.until(
+                                polling.patience(RateControl.MAX_WARM_UP.toNanos()),
+                                () -> control.sustainsPlannedRate() || loadOver.isDone())
+                        .thenRun(control::endWarmUp);
+        sendUnplanned(RunPlan.warmUp(regularSpec, RateControl.MAX_WARM_UP), arrivalsUntil(warm));
+        return orCut(
+                warm.thenCompose(chosen ->
+                                polling.until(
+                                        polling.patience(spec.operationTimeout().toNanos()),
+                                        clients::idle))
+                        .thenAccept(idle -> {}));
+    }
+
+    /// Empty unless the warm-up has ended.
+    public Optional<ChosenRate> chosenRate() {
+        return Optional.ofNullable(rate).flatMap(RateControl::result);
+    }
+
+    private Arrivals arrivalsUntil(CompletableFuture<Void> end) {
+        return new Arrivals(
+                scenario,
+                clients,
+                keys,
+                new LoadTime(scheduler, end),
+                recoveryWait,
+                readiness.templates(),
+                rate);
+    }
+
+    /// Sends operations that the plan does not list, and has their keys read at the end.
+    private void sendUnplanned(List<Arrival> more, Arrivals arrivals) {
+        for (Arrival arrival : more) {
+            spec.workload().keys(arrival.operation()).forEach(healing::alsoRead);
+        }
+        arrivals.send(more, scheduler.nanos());
     }
 
     /// Carries out the load, the healing and the final reads. Call it after [#start]. It does not stop the cluster.
@@ -307,7 +374,12 @@ public final class Runner {
 
     /// The plan with the strikes that the run has added; empty if it has added none.
     public Optional<Scenario> extendedPlan() {
-        return Optional.ofNullable(overtime).flatMap(Overtime::extendedPlan);
+        return Optional.ofNullable(overtime)
+                .flatMap(Overtime::extendedPlan)
+                .map(extended ->
+                        chosenRate()
+                                .map(chosen -> Thinning.toRate(extended, chosen.perSecond()))
+                                .orElse(extended));
     }
 
     public long repeated() {
@@ -328,7 +400,8 @@ public final class Runner {
                         .or(episodes::inForce)
                         .or(() -> Optional.ofNullable(overtime).flatMap(Overtime::inForce)),
                 leaders.last(),
-                Optional.ofNullable(violation));
+                Optional.ofNullable(violation),
+                rate != null && recorder.phase() == RunPhase.START);
     }
 
     private CompletableFuture<Void> load() {
@@ -338,14 +411,7 @@ public final class Runner {
         if (timing != null && timing.loadTimeoutNanos() > 0) {
             clients.waitLonger(Duration.ofNanos(timing.loadTimeoutNanos()));
         }
-        Arrivals arrivals =
-                new Arrivals(
-                        scenario,
-                        clients,
-                        keys,
-                        new LoadTime(scheduler, loadOver),
-                        recoveryWait,
-                        readiness.templates());
+        Arrivals arrivals = arrivalsUntil(loadOver);
         CpuWait cpuBefore = cpuWait();
         long answeredBefore = clients.ok;
         long turnedAwayBefore = cluster.turnedAway();
@@ -370,7 +436,10 @@ public final class Runner {
                         recorder.add(now -> LoadAnswers.allTurnedAway(now, answered));
                     }
                     cpuWait()
-                            .overloadSince(cpuBefore, lasted, spec.rate())
+                            .overloadSince(
+                                    cpuBefore,
+                                    lasted,
+                                    chosenRate().map(ChosenRate::perSecond).orElse(spec.rate()))
                             .ifPresent(overload -> recorder.add(overload::toEvent));
                     recorder.enter(RunPhase.HEAL);
                     cluster.calm();
@@ -479,11 +548,7 @@ public final class Runner {
     ///
     /// @param part the number of this extension, from 1
     private void extend(Arrivals arrivals, int part) {
-        List<Arrival> more = RunPlan.moreArrivals(spec, part);
-        for (Arrival arrival : more) {
-            spec.workload().keys(arrival.operation()).forEach(healing::alsoRead);
-        }
-        arrivals.send(more, scheduler.nanos());
+        sendUnplanned(RunPlan.moreArrivals(regularSpec, part), arrivals);
         long bound = spec.time().toNanos();
         var unused =
                 polling.until(polling.patience(bound), () -> !needsMoreLoad())

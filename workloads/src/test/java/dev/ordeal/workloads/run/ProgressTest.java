@@ -32,7 +32,15 @@ final class ProgressTest {
 
     private static Progress begun(RunPhase phase, long unknown) {
         return new Progress(
-                phase, 0, 0, 0, unknown, Optional.empty(), Optional.empty(), Optional.empty());
+                phase,
+                0,
+                0,
+                0,
+                unknown,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false);
     }
 
     @Test
@@ -47,7 +55,8 @@ final class ProgressTest {
                                         40,
                                         Optional.of("partition majority-ring"),
                                         Optional.of("n3"),
-                                        Optional.empty()),
+                                        Optional.empty(),
+                                        false),
                                 Optional.empty()))
                 .isEqualTo(
                         "13 s left  ok 1832  failed 12  unknown 40  leader n3  partition majority-ring")
@@ -64,7 +73,8 @@ final class ProgressTest {
                                         Optional.empty(),
                                         Optional.of(
                                                 new ViolationSeen(
-                                                        12_345_600_000L, 7, "it is stale"))),
+                                                        12_345_600_000L, 7, "it is stale")),
+                                        false),
                                 Optional.empty()))
                 .isEqualTo("healing  ok 5  failed 0  unknown 0  violation at 12.346 s");
     }

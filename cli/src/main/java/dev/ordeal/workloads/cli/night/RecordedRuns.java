@@ -208,6 +208,7 @@ final class RecordedRuns {
                 Session.begin(plan, results)
                         .ofSearch()
                         .repeatedBy(command)
+                        .choosingRate(Campaign.run(arguments(plan.spec().seed())).leavesRateOpen())
                         .adapting(LiveClusters::requireFaults);
         JudgedRun judged = executor.record(session);
         if (judged.exitCode() == 0) {
@@ -218,7 +219,9 @@ final class RecordedRuns {
                     Duration.ofNanos(System.nanoTime() - beganNanos).minus(plan.spec().time());
             overhead = extra.isNegative() ? Duration.ZERO : extra;
         }
-        return new Judged(plan, judged, session.directory(), command);
+        // A run on real nodes may have changed its plan.
+        Scenario made = plan.spec().cluster().isRealTime() ? session.plan() : plan;
+        return new Judged(made, judged, session.directory(), command);
     }
 
     /// A recorded run in `sim` cannot be cancelled, and a violation counts even if its run was.

@@ -75,6 +75,9 @@ final class RecordOptions {
 
     private boolean hasAnnouncedSystem;
 
+    /// Whether runs may [choose their rate][Session#choosingRate].
+    boolean choosesRate;
+
     boolean json() {
         return json;
     }
@@ -178,7 +181,7 @@ final class RecordOptions {
         Session session = debugging.apply(Session.begin(scenario, results()));
         // logback-ordeal.xml reads this once, so the first of several runs has the log of all.
         System.setProperty("ordeal.tool.log", session.directory().toolLog().toString());
-        return session.repeatedBy(repeat).withNotes(this::print);
+        return session.repeatedBy(repeat).choosingRate(choosesRate).withNotes(this::print);
     }
 
     JudgedRun carryOut(Session session, Scenario scenario, String repeat, Executor executor) {

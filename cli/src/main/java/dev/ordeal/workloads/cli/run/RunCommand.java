@@ -33,6 +33,7 @@ import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SpareClients;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.Program;
@@ -71,7 +72,7 @@ import picocli.CommandLine.TypeConversionException;
         footer = {
             "",
             "Examples:",
-            "  ordeal run register --faults partition,kill,pause --time 25s --nodes 3 --rate 50 --clients 60",
+            "  ordeal run register --faults partition,kill,pause",
             "  ordeal run register --system store/ordeal.yaml --cluster virtual --faults partition --seeds 1..20",
             "",
             "Ctrl-C or SIGTERM stops the run within about 10 s, and checks what was recorded so far.",
@@ -208,7 +209,7 @@ public final class RunCommand extends OrdealCommand {
             names = "--clients",
             paramLabel = "N",
             description =
-                    "The number of clients, spread over the nodes. Each has at most one operation in flight. Default: ${DEFAULT-VALUE}.")
+                    "The number of clients, spread over the nodes. Each has at most one operation in flight. Default: enough for the rate on real nodes, otherwise ${DEFAULT-VALUE}.")
     private int clients = RunDefaults.CLIENTS;
 
     @Option(
@@ -216,7 +217,7 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "N",
             defaultValue = "" + RunDefaults.RATE,
             description =
-                    "Operations started per second, across all clients. Slow responses do not lower the rate as long as a client is idle. Default: ${DEFAULT-VALUE}.")
+                    "Operations started per second, across all clients. Default: ${DEFAULT-VALUE}; on real nodes, as much of that as they sustain. A rate that you set is never lowered.")
     private double rate;
 
     @Option(
@@ -295,6 +296,7 @@ public final class RunCommand extends OrdealCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        record.choosesRate = leavesRateOpen();
         if (seeds != null) {
             return several(seeds);
         }
@@ -350,11 +352,18 @@ public final class RunCommand extends OrdealCommand {
         WrongArgument.when(
                 !pace.isEmpty() && !spec.faults().isEmpty() && scenario.plan().strikes().isEmpty(),
                 "no fault of --pace fits into --time: use a longer time, or shorter faults");
+        if (!commandLine().getParseResult().hasMatchedOption("--clients")) {
+            scenario = SpareClients.addedTo(scenario);
+        }
         if (!fixedKeys) {
             scenario = scenario.retiringKeysIfLong();
         }
         scenario = Goals.requesting(faults, scenario);
         return record.rules.addTo(disk.applyTo(scenario.withDisk(DiskKind.drawn(spec.seed()))));
+    }
+
+    public boolean leavesRateOpen() {
+        return !commandLine().getParseResult().hasMatchedOption("--rate");
     }
 
     static FaultPace faultPace(String pace) {

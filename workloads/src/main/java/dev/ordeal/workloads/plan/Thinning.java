@@ -1,0 +1,35 @@
+package dev.ordeal.workloads.plan;
+
+import dev.ordeal.checker.api.Internal;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Picks a share of the planned operations, evenly and without chance.
+@Internal
+public final class Thinning {
+    private double credit = 0.5;
+
+    /// The plan at a lower rate. It has the operations that [#keepsNext] picks during a run at that rate.
+    public static Scenario toRate(Scenario scenario, double rate) {
+        RunSpec spec = scenario.spec();
+        Thinning thinning = new Thinning();
+        List<Arrival> kept = new ArrayList<>();
+        for (Arrival arrival : scenario.plan().arrivals()) {
+            if (thinning.keepsNext(rate / spec.rate())) {
+                kept.add(arrival);
+            }
+        }
+        return scenario.with(
+                spec.withClientPace(rate, spec.timeout()),
+                scenario.plan().with(kept).requesting(scenario.plan().requests()));
+    }
+
+    public boolean keepsNext(double share) {
+        credit += share;
+        if (credit < 1) {
+            return false;
+        }
+        credit--;
+        return true;
+    }
+}
