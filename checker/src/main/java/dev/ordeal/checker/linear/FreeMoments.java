@@ -2,36 +2,44 @@ package dev.ordeal.checker.linear;
 
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.History;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.TreeMap;
 
-/// The events after which a container can be empty.
+/// The events after which a container can be empty. Its size follows that of the part, because a history may have thousands of parts.
 final class FreeMoments {
     private final Budget budget;
+    private final int ranks;
 
-    /// For each event: this event if it is free, or a later one that may be.
-    private final int[] next;
+    /// From the first event of each occupied period to the free one after it. The periods do not touch.
+    private final TreeMap<Integer, Integer> occupied = new TreeMap<>();
 
     FreeMoments(Part part, Budget budget) {
         this.budget = budget;
-        next = IntStream.rangeClosed(0, part.history().ranks()).toArray();
+        ranks = part.history().ranks();
     }
 
     /// The first one from this event on, or [History#NEVER].
     int first(int from) {
-        int last = next.length - 1;
-        int found = Math.min(from, last);
-        while (next[found] != found) {
-            next[found] = next[next[found]];
-            found = next[found];
-        }
-        return found == last ? History.NEVER : found;
+        Map.Entry<Integer, Integer> period = occupied.floorEntry(from);
+        int found = period == null ? from : Math.max(from, period.getValue());
+        return found >= ranks ? History.NEVER : found;
     }
 
     /// Something is in the container from one event to another.
     void occupy(int from, int to) {
-        for (int r = first(from); r < to; r = first(r)) {
-            budget.step();
-            next[r] = r + 1;
+        budget.step();
+        if (first(from) >= to) {
+            return;
         }
+        int begin = from;
+        int end = to;
+        for (var period = occupied.floorEntry(to);
+                period != null && period.getValue() >= from;
+                period = occupied.floorEntry(to)) {
+            begin = Math.min(begin, period.getKey());
+            end = Math.max(end, period.getValue());
+            occupied.remove(period.getKey());
+        }
+        occupied.put(begin, end);
     }
 }
