@@ -7,8 +7,10 @@ import dev.ordeal.workloads.workload.Workload;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
@@ -56,13 +58,15 @@ final class UntilAnswered {
 
     private void beginWhileFree() {
         List<Next> waiting = new ArrayList<>();
+        Map<NodeId, Optional<ClientSlot>> freeByNode = new HashMap<>();
         while (!due.isEmpty()) {
             Next next = due.removeFirst();
             Optional<ClientSlot> free =
                     next.node == null
                             ? clients.free(next.client, next.operation)
-                            : clients.freeAt(next.node);
+                            : freeByNode.computeIfAbsent(next.node, clients::freeAt);
             if (free.isPresent()) {
+                freeByNode.clear();
                 clients.send(free.get(), next.operation, result -> ended(next, result));
                 continue;
             }
