@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
@@ -68,7 +69,10 @@ final class BankSnapshots extends DataRules {
         if (reads == 0) {
             open("no read can be compared with a total: --initial says the first balances");
         }
-        return finding("every read has all accounts and the same total", Map.of("reads", reads));
+        return finding(
+                "every read has all accounts and the same total",
+                Compared.of(reads, Unit.READ),
+                Map.of("reads", reads));
     }
 
     private void check(List<Integer> operations) {

@@ -3,6 +3,7 @@ package dev.ordeal.checker;
 import static java.util.Comparator.comparingInt;
 import static java.util.function.BinaryOperator.minBy;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
@@ -65,7 +66,10 @@ final class BankTotals extends DataRules {
         }
         String valid =
                 reads + " reads show the total that was there before " + transfers + " transfers";
-        return finding(valid, Map.of("reads", reads, "transfers", transfers));
+        return finding(
+                valid,
+                Compared.of(reads, Unit.READ).and(transfers, Unit.WRITE),
+                Map.of("reads", reads, "transfers", transfers));
     }
 
     private void read(int read, int write, long expected) {

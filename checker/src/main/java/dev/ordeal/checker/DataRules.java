@@ -58,7 +58,7 @@ abstract class DataRules {
     }
 
     /// @param valid the sentence if no rule was broken and there is no reason for doubt
-    final Finding finding(String valid, Map<String, Object> details) {
+    final Finding finding(String valid, Compared compared, Map<String, Object> details) {
         Map<String, Object> all = new LinkedHashMap<>(details);
         all.put("broken", breaches.counts());
         List<Evidence> evidence =
@@ -68,6 +68,6 @@ abstract class DataRules {
                                         .breaking(it.rule()))
                         .toList();
         List<Rule> rules = Rule.of(Rule.Kind.DATA, breaches.counts().keySet());
-        return Finding.of(name, evidence, open, valid, rules, all);
+        return Finding.of(name, evidence, open, valid, compared, rules, all);
     }
 }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param figures counts and lists for readers, in the form of JSON; no code depends on their names
 /// @param warnings sentences about a pass that the user may not want to count as one
 /// @param reason why the check is undecided; null if it is decided, or gave no reason. Read it with [Finding#undecidedReason]
+/// @param compared null for the checks of users, and in the verdicts of earlier releases
 public record Details(
         @Nullable String model,
         SortedMap<String, Integer> engines,
@@ -27,13 +28,27 @@ public record Details(
         List<String> overlooked,
         Map<String, Object> figures,
         List<String> warnings,
-        @Nullable UndecidedReason reason) {
+        @Nullable UndecidedReason reason,
+        @Nullable Compared compared) {
     public Details {
         engines = Collections.unmodifiableSortedMap(new TreeMap<>(engines));
         keys = List.copyOf(keys);
         overlooked = List.copyOf(overlooked);
         warnings = List.copyOf(warnings);
         figures = Collections.unmodifiableMap(new LinkedHashMap<>(figures));
+    }
+
+    /// Details that do not say what was compared.
+    public Details(
+            @Nullable String model,
+            SortedMap<String, Integer> engines,
+            @Nullable Duration time,
+            List<KeyResult> keys,
+            List<String> overlooked,
+            Map<String, Object> figures,
+            List<String> warnings,
+            @Nullable UndecidedReason reason) {
+        this(model, engines, time, keys, overlooked, figures, warnings, reason, null);
     }
 
     /// Details without warnings, and without a reason for being undecided.
@@ -69,16 +84,24 @@ public record Details(
     }
 
     Details withReason(@Nullable UndecidedReason other) {
-        return new Details(model, engines, time, keys, overlooked, figures, warnings, other);
+        return new Details(
+                model, engines, time, keys, overlooked, figures, warnings, other, compared);
+    }
+
+    Details withCompared(Compared counts) {
+        return new Details(
+                model, engines, time, keys, overlooked, figures, warnings, reason, counts);
     }
 
     Details withFigure(String name, Object value) {
         Map<String, Object> more = new LinkedHashMap<>(figures);
         more.put(name, value);
-        return new Details(model, engines, time, keys, overlooked, more, warnings, reason);
+        return new Details(
+                model, engines, time, keys, overlooked, more, warnings, reason, compared);
     }
 
     Details withWarnings(List<String> others) {
-        return new Details(model, engines, time, keys, overlooked, figures, others, reason);
+        return new Details(
+                model, engines, time, keys, overlooked, figures, others, reason, compared);
     }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.Denial;
 import dev.ordeal.checker.history.History;
@@ -187,6 +188,7 @@ final class EventualSet extends DataRules {
         return finding(
                 "no element is lost: %s were read to the end, %s never%s"
                         .formatted(stable, neverRead, late),
+                Compared.of(stable, Unit.ELEMENT),
                 details);
     }
 }

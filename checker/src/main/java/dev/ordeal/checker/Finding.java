@@ -37,6 +37,7 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
             List<Evidence> evidence,
             Collection<String> open,
             String valid,
+            Compared compared,
             List<Rule> rules,
             Map<String, Object> figures) {
         Verdict verdict =
@@ -45,7 +46,7 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
                         : !open.isEmpty()
                                 ? new Verdict.Undecided(String.join("; ", open))
                                 : new Verdict.Valid(valid);
-        return new Finding(check, verdict, rules, figures);
+        return new Finding(check, verdict, rules, figures).comparing(compared);
     }
 
     static Finding undecided(String check, String why) {
@@ -88,6 +89,19 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
     @Internal
     public Finding withWarnings(List<String> warnings) {
         return new Finding(check, verdict, rules, details.withWarnings(warnings));
+    }
+
+    @Internal
+    public Finding comparing(Compared compared) {
+        return new Finding(check, verdict, rules, details.withCompared(compared));
+    }
+
+    /// Whether nobody asked for this check, and the run gave it nothing to compare. It neither holds nor spoils the verdict.
+    @Internal
+    public boolean isNotExercised() {
+        return verdict instanceof Verdict.Valid
+                && details.compared() != null
+                && details.compared().isNothing();
     }
 
     /// The same finding in other words.

@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import java.util.ArrayList;
@@ -18,11 +19,21 @@ final class Invariants {
 
     static Finding check(History history) {
         Predicate<String> selected = rule -> !rule.equals(RepeatedAnswers.RULE);
-        return check(history, NAME, selected, "no step broke a rule of the algorithm");
+        return check(
+                history,
+                NAME,
+                selected,
+                "no step broke a rule of the algorithm",
+                Compared.of(history.size(), Unit.OPERATION));
     }
 
     /// @param selected selects the rules to report
-    static Finding check(History history, String name, Predicate<String> selected, String none) {
+    static Finding check(
+            History history,
+            String name,
+            Predicate<String> selected,
+            String none,
+            Compared compared) {
         List<Evidence> broken = new ArrayList<>();
         Set<String> rules = new LinkedHashSet<>();
         for (NemesisEvent event : history.nemesis()) {
@@ -37,7 +48,7 @@ final class Invariants {
         }
         Map<String, Object> figures = Map.of("rules broken", List.copyOf(rules));
         List<Rule> all = Rule.of(Rule.Kind.ALGORITHM, rules);
-        return Finding.of(name, broken, List.of(), none, all, figures);
+        return Finding.of(name, broken, List.of(), none, compared, all, figures);
     }
 
     static String timed(String sentence, long nanos) {

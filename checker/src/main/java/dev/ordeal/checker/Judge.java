@@ -11,11 +11,17 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /// Judges the record of a run: first whether it tested anything, then each check by its name. It reads only the record, so the same
 /// record always gets the same verdict. For any thread; an interrupt makes it stop as undecided.
 public final class Judge {
+    /// The checks that a run gets without its workload or its description asking for them.
+    private static final Set<String> UNREQUESTED =
+            Set.of(RepeatedAnswers.NAME, Versions.REVISIONS, Invariants.NAME, NodeFailures.NAME);
+
     private final String engine;
 
     /// Makes a judge that chooses the engine for each key.
@@ -125,7 +131,7 @@ public final class Judge {
                     new Verdict.Undecided("there is no check named \"" + name + "\""));
         }
         try {
-            return check.get().check(run, bounds);
+            return requireComparison(check.get().check(run, bounds));
         } catch (Exhausted e) {
             return Finding.undecided(name, "not decided: " + e.why());
         } catch (IllegalArgumentException e) {
@@ -134,6 +140,20 @@ public final class Judge {
             throw new IllegalStateException(
                     "the check \"" + name + "\" failed; --ignore leaves it out: " + e, e);
         }
+    }
+
+    /// A check that compared nothing does not hold.
+    private static Finding requireComparison(Finding finding) {
+        if (!finding.isNotExercised()) {
+            return finding;
+        }
+        String why =
+                "had nothing to compare: "
+                        + Objects.requireNonNull(finding.details().compared()).words();
+        return UNREQUESTED.contains(finding.check())
+                ? finding.withSentence("it " + why)
+                : finding.with(new Verdict.Undecided(finding.check() + " " + why))
+                        .because(UndecidedReason.NOTHING_TO_CHECK);
     }
 
     /// Decides whether a history is linearizable by a model, which may be your own.

@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
@@ -120,7 +121,8 @@ record LinearizableCheck(
                                 : ordered(run, witnesses, operations, overlooked, bounds);
         Map<String, Object> figures = Map.of("operations", operations);
         Details details = new Details(model.name(), engines, time, keys, overlooked, figures);
-        return new Finding(name, verdict, List.of(), details);
+        return new Finding(name, verdict, List.of(), details)
+                .comparing(Compared.of(operations, Unit.OPERATION).and(parts.size(), Unit.KEY));
     }
 
     private static KeyResult result(

@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
@@ -74,7 +75,7 @@ final class LockHolders extends DataRules {
             open("no lock was acquired and released, so this proves nothing");
         }
         String valid = "locks were held %s times, and never by two".formatted(holds);
-        return finding(valid, Map.of("holds", holds));
+        return finding(valid, Compared.of(holds, Unit.HOLD), Map.of("holds", holds));
     }
 
     /// Finds an acquire that succeeded while another process held the lock, or two processes that held it at the same time.

@@ -1,9 +1,9 @@
 package dev.ordeal.checker;
 
 import static java.util.Comparator.comparing;
-import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.commit.Applied;
@@ -13,18 +13,22 @@ import dev.ordeal.checker.commit.CommitRules;
 import dev.ordeal.checker.commit.Committed;
 import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.ElectionRules;
+import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The checks of the nodes' own records: `commit` and `election`.
 final class NodeChecks {
@@ -39,24 +43,48 @@ final class NodeChecks {
         if (!run.logged().isEmpty()) {
             return loggedCommit(run.history(), run.logged(), budget);
         }
+        long lastIndex =
+                run.nodes().stream()
+                        .flatMap(node -> node.applied().stream())
+                        .mapToLong(Applied::index)
+                        .max()
+                        .orElse(0);
+        Compared compared =
+                Compared.of(lastIndex, Unit.INDEX)
+                        .and(
+                                run.nodes().stream()
+                                        .filter(node -> !node.applied().isEmpty())
+                                        .count(),
+                                Unit.NODE);
         return nodes(
                 COMMIT,
                 run.history(),
                 run.nodes(),
                 found -> CommitRules.check(run.history(), run.nodes(), log, budget, found),
                 () -> CommitRules.firstDivergence(run.history(), run.nodes(), log, budget),
-                "%s applied the same log, which agrees with the clients' results");
+                "%s applied the same log of %s, which agrees with the clients' results"
+                        .formatted(compared.words(Unit.NODE), compared.words(Unit.INDEX)),
+                compared);
     }
 
     private static Finding loggedCommit(History history, List<NodeStreams> nodes, Budget budget) {
-        Map<Long, Long> linesByIndex =
-                nodes.stream()
-                        .flatMap(node -> node.applied().stream())
-                        .collect(groupingBy(Applied::index, counting()));
-        if (linesByIndex.isEmpty()) {
+        if (nodes.stream().allMatch(node -> node.applied().isEmpty())) {
             return Finding.undecided(COMMIT, NO_LINE + "applied");
         }
-        long compared = linesByIndex.values().stream().filter(lines -> lines > 1).count();
+        Map<Long, Set<String>> nodesByIndex =
+                nodes.stream()
+                        .flatMap(node -> node.applied().stream())
+                        .filter(NodeChecks::hasContent)
+                        .collect(
+                                groupingBy(
+                                        Applied::index,
+                                        Collectors.mapping(Applied::node, Collectors.toSet())));
+        List<Set<String>> shared =
+                nodesByIndex.values().stream().filter(names -> names.size() > 1).toList();
+        Set<String> comparedNodes =
+                shared.stream().flatMap(Set::stream).collect(Collectors.toSet());
+        Compared compared =
+                Compared.of(shared.size(), Unit.INDEX).and(comparedNodes.size(), Unit.NODE);
         Committed log = new Committed(history, nodes);
         Finding finding =
                 nodes(
@@ -65,31 +93,88 @@ final class NodeChecks {
                         nodes,
                         found -> CommitRules.checkLogged(history, nodes, log, budget, found),
                         () -> CommitRules.firstDivergence(history, nodes, log, budget),
-                        "the logs of %s agree on each index that they name more than once, "
-                                + compared
-                                + " in all");
-        return compared > 0 || finding.isViolated()
+                        "the logs of %s agree on the %s that several of them name"
+                                .formatted(compared.words(Unit.NODE), compared.words(Unit.INDEX)),
+                        compared);
+        if (finding.isNotExercised()) {
+            return finding.with(
+                    new Verdict.Undecided(
+                            "no two nodes logged an entry for the same index, so nothing was compared: let every node log the entries that it applies"));
+        }
+        // Named services may have other jobs than keeping the log.
+        List<String> leftOut =
+                nodes.stream()
+                        .map(NodeStreams::node)
+                        .filter(name -> name.matches("n\\d+") && !comparedNodes.contains(name))
+                        .toList();
+        return partial(
+                finding,
+                leftOut,
+                "no entry of %s was compared with that of another node: check the pattern of applied");
+    }
+
+    /// An index alone is the same on all nodes.
+    private static boolean hasContent(Applied applied) {
+        Applied.Entry entry = applied.entry();
+        return entry.term() != 0
+                || Stream.of(entry.op(), entry.key(), entry.value(), entry.digest())
+                        .anyMatch(part -> part != null && !part.toString().isBlank());
+    }
+
+    /// The same finding, but undecided if it is valid without these nodes.
+    private static Finding partial(Finding finding, List<String> leftOut, String why) {
+        return leftOut.isEmpty() || !(finding.verdict() instanceof Verdict.Valid)
                 ? finding
-                : Finding.undecided(
-                        COMMIT,
-                        "no index was logged twice, so nothing was compared: let every node log the entries that it applies");
+                : finding.with(new Verdict.Undecided(why.formatted(String.join(", ", leftOut))))
+                        .because(UndecidedReason.NOTHING_TO_CHECK);
     }
 
     static Finding election(RunRecord run, Budget budget) {
         boolean isLogged = !run.logged().isEmpty();
         List<NodeStreams> nodes = isLogged ? run.logged() : run.nodes();
-        if (isLogged && nodes.stream().allMatch(node -> node.events().isEmpty())) {
+        List<String> recording =
+                nodes.stream()
+                        .filter(node -> !node.events().isEmpty())
+                        .map(NodeStreams::node)
+                        .toList();
+        if (isLogged && recording.isEmpty()) {
             return Finding.undecided(ELECTION, NO_LINE + "leads");
         }
-        return nodes(
-                ELECTION,
-                run.history(),
-                nodes,
-                found -> ElectionRules.check(nodes, budget, found),
-                Optional::empty,
+        long terms =
+                nodes.stream()
+                        .flatMap(node -> node.events().stream())
+                        .mapToLong(NodeEvent::currentTerm)
+                        .filter(term -> isLogged || term > 0)
+                        .distinct()
+                        .count();
+        Compared compared = Compared.of(terms, Unit.TERM).and(recording.size(), Unit.NODE);
+        String kept =
                 isLogged
-                        ? "the logs of %s name at most one leader for each term"
-                        : "%s had at most one leader in each term, and voted at most once in a term");
+                        ? "the logs of %s name at most one leader for each of %s"
+                        : "%s had at most one leader in each of %s, and voted at most once in a term";
+        Finding finding =
+                nodes(
+                        ELECTION,
+                        run.history(),
+                        nodes,
+                        found -> ElectionRules.check(nodes, budget, found),
+                        Optional::empty,
+                        kept.formatted(compared.words(Unit.NODE), compared.words(Unit.TERM)),
+                        compared);
+        if (!isLogged || recording.size() > 1) {
+            return finding;
+        }
+        List<String> unlogged =
+                run.history()
+                        .nemesis(LeaderSeen.class)
+                        .map(LeaderSeen::leader)
+                        .filter(leader -> leader != null && !recording.contains(leader))
+                        .distinct()
+                        .toList();
+        return partial(
+                finding,
+                unlogged,
+                "the pattern of leads matched the lines of only one node, although the system also named %s as its leader");
     }
 
     private static Finding nodes(
@@ -98,7 +183,8 @@ final class NodeChecks {
             List<NodeStreams> nodes,
             Consumer<Breaches> rules,
             Supplier<Optional<Breach>> firstDivergence,
-            String kept) {
+            String kept,
+            Compared compared) {
         long applied = 0;
         long events = 0;
         List<String> notes = new ArrayList<>();
@@ -144,7 +230,8 @@ final class NodeChecks {
                 check,
                 evidence,
                 open,
-                kept.formatted(Plural.plain(nodes.size(), "node")),
+                kept,
+                compared,
                 Rule.of(Rule.Kind.ALGORITHM, broken),
                 details);
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
@@ -62,7 +63,14 @@ final class NodeFailures {
         List<Rule> broken = Rule.of(Rule.Kind.ALGORITHM, rules);
         String valid = none + (excused == 0 ? "" : others) + routineExits(history);
         List<String> open = unchecked.stream().limit(MAX_UNCHECKED).toList();
-        return Finding.of(NAME, failures, open, valid, broken, figures);
+        return Finding.of(
+                NAME,
+                failures,
+                open,
+                valid,
+                Compared.of(history.size(), Unit.OPERATION),
+                broken,
+                figures);
     }
 
     private static String ruleOf(NodeFailed failed) {

@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.Denial;
 import dev.ordeal.checker.history.History;
@@ -119,6 +120,7 @@ final class OffsetLog extends DataRules {
         return finding(
                 "%s sends and %s polled values fit logs of %s keys%s"
                         .formatted(sends, polled, logs.size(), rest),
+                Compared.of(polled, Unit.ELEMENT),
                 Map.of("sends", sends, "polled", polled));
     }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.DeletedObjects;
 import dev.ordeal.checker.history.ErrorKind;
@@ -80,6 +81,8 @@ final class OperationProgress {
                         withVanishedConnection(),
                         open.stream().limit(SHOWN).toList(),
                         "each kind of operation was answered after healing",
+                        Compared.of(
+                                tries.values().stream().mapToInt(List::size).sum(), Unit.OPERATION),
                         List.of(),
                         Map.of())
                 .withWarnings(slowestRecovery().stream().toList());

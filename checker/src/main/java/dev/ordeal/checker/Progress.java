@@ -2,6 +2,7 @@ package dev.ordeal.checker;
 
 import static java.util.Comparator.comparingLong;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
@@ -91,8 +92,18 @@ final class Progress {
             converged();
         }
         String agree = run.nodes().isEmpty() ? "" : ", and its nodes agree";
-        String answered = "the cluster answered writes and reads after " + since + agree;
-        return Finding.of(NAME, violated, open, answered, List.of(), details);
+        Compared compared =
+                Compared.of(
+                        IntStream.range(0, history.size())
+                                .filter(i ->
+                                        history.invokedNanos(i) >= healed
+                                                && history.outcome(i) == Outcome.OK)
+                                .count(),
+                        Unit.OPERATION);
+        String answered =
+                "the cluster answered %s after %s%s"
+                        .formatted(compared.words(Unit.OPERATION), since, agree);
+        return Finding.of(NAME, violated, open, answered, compared, List.of(), details);
     }
 
     private void healed(long atNanos) {

@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
@@ -67,7 +68,10 @@ final class QueueDelivery extends DataRules {
         String valid =
                 "%s acknowledged elements were each delivered %s"
                         .formatted(acknowledged, mayRepeat ? "at least once" : "once");
-        return finding(valid, Map.of("acknowledged", acknowledged));
+        return finding(
+                valid,
+                Compared.of(acknowledged, Unit.ELEMENT),
+                Map.of("acknowledged", acknowledged));
     }
 
     private void enqueued(Queue queue, int i) {

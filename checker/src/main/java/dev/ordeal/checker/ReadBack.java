@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.elements.DeclarationRules;
 import dev.ordeal.checker.elements.ElementRules;
@@ -129,7 +130,15 @@ record ReadBack(String name, Model<?> model, String adds, String reads) {
         figures.put("broken", broken);
         Rule.Kind kind = model instanceof ValueSet ? Rule.Kind.SET : Rule.Kind.LIST;
         List<Rule> rules = Rule.of(kind, broken.keySet());
-        Finding finding = Finding.of(name, List.of(), open, valid, rules, figures);
+        Finding finding =
+                Finding.of(
+                        name,
+                        List.of(),
+                        open,
+                        valid,
+                        Compared.of(acknowledged, Unit.ELEMENT).and(answered, Unit.READ),
+                        rules,
+                        figures);
         return verdict instanceof Verdict.Valid ? finding : finding.with(verdict);
     }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.linear.Decision;
@@ -59,7 +60,8 @@ final class SequentialCheck {
         String engine = linearizable ? "linearizability" : "sequential";
         Map<String, Object> figures = Map.of("operations", operations);
         Details details = Details.of(model.name(), engine, time, figures);
-        return new Finding(name, verdict, List.of(), details);
+        return new Finding(name, verdict, List.of(), details)
+                .comparing(Compared.of(operations, Unit.OPERATION));
     }
 
     private static Verdict verdict(Decision decision, int operations, Model<?> model) {

@@ -2,6 +2,7 @@ package dev.ordeal.checker;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
@@ -123,7 +124,14 @@ enum SessionGuarantees {
         List<Evidence> evidence = broken.limit(1).toList();
         String valid = "%s reads show nothing against %s".formatted(seenValues, title);
         Map<String, Object> figures = Map.of("reads", seenValues);
-        return Finding.of(title, evidence, List.of(), valid, List.of(), figures);
+        return Finding.of(
+                title,
+                evidence,
+                List.of(),
+                valid,
+                Compared.of(seenValues, Unit.READ),
+                List.of(),
+                figures);
     }
 
     /// Reads against an order of versions.

@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.failure.FailedTests;
 import dev.ordeal.checker.failure.FailureSite;
@@ -92,6 +93,7 @@ public final class TestCommands {
                 failures.values().stream().flatMap(TestCommands::firstOfEachTest).toList(),
                 open,
                 valid,
+                Compared.of(commands.size() - unknown, Unit.COMMAND),
                 Rule.of(Rule.Kind.DATA, failures.keySet()),
                 Map.of());
     }

@@ -3,6 +3,7 @@ package dev.ordeal.checker;
 import static dev.ordeal.checker.txn.TransactionChecker.listAppend;
 import static dev.ordeal.checker.txn.TransactionChecker.readWriteRegister;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.txn.Anomaly;
@@ -68,7 +69,8 @@ record TransactionCheck(String name, ConsistencyModel model, boolean lists, Keys
         if (verdict instanceof Verdict.Valid && transactions.changedSteps().isPresent()) {
             verdict = new Verdict.Undecided(transactions.changedSteps().get());
         }
-        return new Finding(name, verdict, Rule.of(Rule.Kind.ANOMALY, kinds), details);
+        return new Finding(name, verdict, Rule.of(Rule.Kind.ANOMALY, kinds), details)
+                .comparing(Compared.of(report.transactions(), Unit.TRANSACTION));
     }
 
     /// Judges registers by the requested order of each key's versions first. If that shows no forbidden anomaly, it uses the order

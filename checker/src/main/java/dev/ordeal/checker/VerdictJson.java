@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializerBase;
+import dev.ordeal.checker.Compared.Unit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -59,6 +60,8 @@ public final class VerdictJson {
 
     private static final String REASON = "undecidedReason";
 
+    private static final String COMPARED = "compared";
+
     /// The details that are no figures.
     private static final Set<String> OTHER_DETAILS =
             Set.of(
@@ -69,6 +72,7 @@ public final class VerdictJson {
                     "overlooked",
                     "keys",
                     "warnings",
+                    COMPARED,
                     REASON);
 
     private VerdictJson() {}
@@ -86,6 +90,9 @@ public final class VerdictJson {
             node.put("check", finding.check());
             node.put("verdict", finding.verdict().label());
             node.put("sentence", finding.verdict().sentence());
+            if (finding.isNotExercised()) {
+                node.put("exercised", false);
+            }
             switch (finding.verdict()) {
                 case Verdict.Valid valid -> witnesses(node, valid.witnesses());
                 case Verdict.Violated violated ->
@@ -119,6 +126,13 @@ public final class VerdictJson {
         }
         if (!details.warnings().isEmpty()) {
             node.set("warnings", MAPPER.valueToTree(details.warnings()));
+        }
+        if (details.compared() != null) {
+            ObjectNode counts = node.putObject(COMPARED);
+            details.compared()
+                    .counts()
+                    .forEach((unit, count) ->
+                            counts.put(unit.name().toLowerCase(Locale.ROOT), count));
         }
         if (details.reason() != null) {
             node.set(REASON, MAPPER.valueToTree(details.reason()));
@@ -251,7 +265,19 @@ public final class VerdictJson {
                 list(node.path("overlooked"), String[].class),
                 figures,
                 list(node.path("warnings"), String[].class),
-                MAPPER.convertValue(node.get(REASON), UndecidedReason.class));
+                MAPPER.convertValue(node.get(REASON), UndecidedReason.class),
+                compared(node.path(COMPARED)));
+    }
+
+    private static @Nullable Compared compared(JsonNode node) {
+        TreeMap<Unit, Long> counts = new TreeMap<>();
+        for (Unit unit : Unit.values()) {
+            JsonNode count = node.path(unit.name().toLowerCase(Locale.ROOT));
+            if (count.isNumber()) {
+                counts.put(unit, count.asLong());
+            }
+        }
+        return counts.isEmpty() ? null : new Compared(counts);
     }
 
     private static KeyResult key(JsonNode node) {

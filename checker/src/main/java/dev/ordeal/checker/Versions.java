@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Values;
@@ -43,11 +44,13 @@ record Versions(History history, Model<?> model) {
         Optional<Evidence> back =
                 new Versions(history, Models.named("register").orElseThrow())
                         .againstTime(versioned);
+        Compared compared = Compared.of(Math.max(0, versioned.size() - 1), Unit.REVISION);
         return Finding.of(
                 REVISIONS,
                 back.stream().toList(),
                 List.of(),
-                "no revision went back",
+                "none of %s went back".formatted(compared.words(Unit.REVISION)),
+                compared,
                 List.of(),
                 Map.of());
     }

@@ -1,6 +1,7 @@
 package dev.ordeal.checker.declared;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.OffendingRows;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
@@ -131,6 +132,7 @@ final class ExpectedRows {
         inspectInterrupted(inspection);
         unsent.inspect(inspection);
         ReusedIds.inspect(acknowledged, inspection);
+        inspection.noteCompared(acknowledged.size(), Unit.OPERATION);
         return "each of %s acknowledged %s operations was found%s"
                 .formatted(
                         acknowledged.size(),

@@ -1,6 +1,8 @@
 package dev.ordeal.checker.declared;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.checker.Compared;
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.OffendingRows;
 import dev.ordeal.checker.history.History;
@@ -56,6 +58,9 @@ public final class Inspection {
 
     /// The sentence for the case that nothing is wrong.
     String valid = "";
+
+    /// Null if the promise has compared whole reads.
+    private @Nullable Compared compared;
 
     /// The rows of an answered read or operation.
     static final class Answer {
@@ -291,6 +296,14 @@ public final class Inspection {
 
     void undecided(String why) {
         doubts.add(why);
+    }
+
+    void noteCompared(long count, Unit unit) {
+        compared = Compared.of(count, unit);
+    }
+
+    Compared compared() {
+        return compared == null ? Compared.of(attempts.size(), Unit.READ) : compared;
     }
 
     void nothingToCheck(String why) {

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.declared;
 
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.HttpOutcomes;
 import dev.ordeal.checker.HttpOutcomes.HttpOutcome;
 import dev.ordeal.checker.HttpOutcomes.Period;
@@ -41,6 +42,7 @@ public record NoErrors(List<String> statuses) implements Promise {
                 HttpOutcomes.in(history).stream()
                         .filter(each -> each.period() == Period.WITHOUT_FAULT)
                         .toList();
+        inspection.noteCompared(calm.size(), Unit.REQUEST);
         if (calm.isEmpty()) {
             inspection.nothingToCheck("no HTTP request was sent before the first fault");
         }

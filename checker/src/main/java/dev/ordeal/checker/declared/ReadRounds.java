@@ -126,7 +126,9 @@ final class ReadRounds {
                             name + " had nothing to check: " + rounds.getLast().whyEmpty));
         }
         Verdict valid = new Verdict.Valid(tested.orElse(rounds.getLast()).valid);
-        return new Finding(name, valid, Map.of()).withWarnings(warnings());
+        Finding finding = new Finding(name, valid, Map.of()).withWarnings(warnings());
+        // Otherwise an earlier run of the same plan has made the comparison.
+        return tested.map(round -> finding.comparing(round.compared())).orElse(finding);
     }
 
     /// Without `wait`, nothing tells unfinished work from a violation whose evidence has expired.

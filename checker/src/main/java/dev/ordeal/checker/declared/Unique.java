@@ -1,6 +1,7 @@
 package dev.ordeal.checker.declared;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.OffendingRows;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
@@ -59,6 +60,7 @@ public record Unique(List<String> pointers, String resultsOf, int afterStep) imp
                                     .formatted(
                                             Cells.rowCount(rows), String.join(" or ", pointers)));
         }
+        inspection.noteCompared(compared, Unit.ROW);
         return "no duplicate in " + Cells.rowCount(compared);
     }
 

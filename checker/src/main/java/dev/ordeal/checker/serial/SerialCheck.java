@@ -1,5 +1,7 @@
 package dev.ordeal.checker.serial;
 
+import dev.ordeal.checker.Compared;
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.Details;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
@@ -260,12 +262,13 @@ public record SerialCheck(
                     details(results, Map.of(), UndecidedReason.NOTHING_TO_CHECK));
         }
         return new Finding(
-                NAME,
-                new Verdict.Valid(
-                        "%s of %s pairs were compared, and ended like serial requests"
-                                .formatted(passed, results.size())),
-                List.of(),
-                details(results, Map.of(), null));
+                        NAME,
+                        new Verdict.Valid(
+                                "%s of %s pairs were compared, and ended like serial requests"
+                                        .formatted(passed, results.size())),
+                        List.of(),
+                        details(results, Map.of(), null))
+                .comparing(Compared.of(passed, Unit.PAIR));
     }
 
     private static List<Evidence> evidence(List<Anomaly> anomalies) {

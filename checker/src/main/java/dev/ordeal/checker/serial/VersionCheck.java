@@ -1,5 +1,7 @@
 package dev.ordeal.checker.serial;
 
+import dev.ordeal.checker.Compared;
+import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.UndecidedReason;
@@ -96,6 +98,7 @@ public final class VersionCheck {
                             : UndecidedReason.OTHER,
                     new Verdict.Undecided(gaps));
         }
+        Compared compared = Compared.of(requests.size(), Unit.REQUEST);
         return new Finding(
                         NAME,
                         new Verdict.Valid(
@@ -105,6 +108,7 @@ public final class VersionCheck {
                                                 Plural.plain(mixed.states().size(), "mixed state"),
                                                 Plural.plain(fields, "field"))),
                         Map.of())
+                .comparing(fields == 0 ? compared : compared.and(fields, Unit.FIELD))
                 .withWarnings(run.gaps.isEmpty() ? List.of() : List.of(gaps));
     }
 

@@ -29,7 +29,7 @@ final class LogInvariants {
     }
 
     private void expectLine(LogInvariant invariant, boolean isSeen) {
-        assertions.expect("a line for the invariant \"" + invariant.name() + "\"", isSeen);
+        assertions.expect(LogInvariant.EXPECTATION + "\"" + invariant.name() + "\"", isSeen);
     }
 
     /// Takes a line, and returns what it is the first to break.

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,6 +18,9 @@ import java.util.stream.IntStream;
 /// names, the last group is the value and those before it are the key; but the only group of [Rule#ONE_VALUE] is its key. Where there is no
 /// value, it is the name of the node. [Rule#APPLIED] and [Rule#LEADS] have groups of their own.
 public record LogInvariant(String name, Rule rule, Pattern pattern) {
+    /// A record says under this text, followed by the quoted name, whether an invariant has matched any line.
+    @Internal public static final String EXPECTATION = "a line for the invariant ";
+
     public enum Rule {
         /// All lines with one key have one value, whichever nodes wrote them.
         ONE_VALUE,

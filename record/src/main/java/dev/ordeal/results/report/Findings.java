@@ -29,7 +29,10 @@ final class Findings {
         Verdict verdict = judgement.verdict();
         return verdict instanceof Verdict.Valid
                 ? "every check holds: "
-                        + promises(judgement).map(Finding::check).collect(Collectors.joining(", "))
+                        + promises(judgement)
+                                .filter(finding -> !finding.isNotExercised())
+                                .map(Finding::check)
+                                .collect(Collectors.joining(", "))
                         + cutShort(judgement)
                 : verdict.sentence();
     }
@@ -101,6 +104,14 @@ final class Findings {
     /// What went wrong, in a few words; empty if the evidence has neither a kind nor a rule.
     static String title(Finding finding, Evidence piece) {
         return Titles.of(finding.check(), piece.symptom());
+    }
+
+    static String label(Finding finding) {
+        return finding.isNotExercised() ? "not exercised" : finding.verdict().label();
+    }
+
+    static String sign(Finding finding) {
+        return finding.isNotExercised() ? "–" : sign(finding.verdict());
     }
 
     static String sign(Verdict verdict) {

@@ -84,13 +84,14 @@ public final class JUnitReport {
             double took = Math.max(0, Findings.millis(finding)) / 1000;
             String result =
                     switch (verdict) {
-                        case Verdict.Valid ignored -> "";
+                        case Verdict.Valid ignored -> finding.isNotExercised() ? "skipped" : "";
                         case Verdict.Violated ignored -> "failure";
                         case Verdict.Undecided ignored -> "error";
                     };
-            String details = result.isEmpty() ? "" : TextReport.of(finding, history);
+            String details =
+                    verdict instanceof Verdict.Valid ? "" : TextReport.of(finding, history);
             Case one = new Case(finding.check(), result, verdict.sentence(), details);
-            String type = attribute("type", verdict.label());
+            String type = finding.isNotExercised() ? "" : attribute("type", verdict.label());
             elements.append(testcase(name, one, attribute("time", seconds(took)), type));
             cases.add(one);
             seconds += took;

@@ -160,7 +160,7 @@ final class PageData {
         List<Evidence> pieces = Findings.evidence(finding);
         Map<String, Object> shown = new LinkedHashMap<>();
         shown.put("check", finding.check());
-        shown.put("state", finding.verdict().label());
+        shown.put("state", Findings.label(finding));
         shown.put("sentence", finding.verdict().sentence());
         shown.put("moot", Findings.isMoot(finding, run.judgement()));
         shown.put(

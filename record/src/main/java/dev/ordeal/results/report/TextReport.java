@@ -342,7 +342,7 @@ public final class TextReport {
         String engine = Findings.engine(finding);
         double millis = Findings.millis(finding);
         return List.of(
-                Findings.sign(verdict) + " " + verdict.label(),
+                Findings.sign(finding) + " " + Findings.label(finding),
                 finding.check(),
                 millis < 0 ? "" : span(millis * 1e6),
                 engine == null ? "" : engine,

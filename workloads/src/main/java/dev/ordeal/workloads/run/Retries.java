@@ -21,6 +21,7 @@ final class Retries {
     private final Recorder recorder;
     private final Duration timeout;
     long sent;
+    private long compared;
     private boolean closed;
 
     Retries(Cluster cluster, Recorder recorder, Duration timeout) {
@@ -40,6 +41,13 @@ final class Retries {
         Change change = new Change(first, call, onOutcome);
         change.attempted(first);
         change.next(0);
+    }
+
+    /// Call it before the end of the history.
+    void recordCount() {
+        if (compared > 0) {
+            recorder.annotate(now -> RepeatedAnswers.compared(now, compared));
+        }
     }
 
     void close() {
@@ -101,6 +109,9 @@ final class Retries {
         private void answered(NodeId by, Completion completion) {
             Completion before = known;
             attempted(completion);
+            if (before != null && isCertain(completion)) {
+                compared++;
+            }
             if (before != null && isCertain(completion) && !before.equals(completion)) {
                 String key = Descriptions.value(call.operation().key());
                 String name = id.session() + "-" + id.sequence();

@@ -563,6 +563,7 @@ public final class Runner {
 
     private void end() {
         leaders.stop();
+        clients.retries.recordCount();
         recorder.enter(RunPhase.END);
         clients.close();
     }

@@ -8,6 +8,7 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.bounds.Bounds;
@@ -15,7 +16,9 @@ import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
+import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
@@ -114,7 +117,11 @@ public record JudgedRun(
         RunFacts facts = directory.facts();
         Judgement judgement =
                 ErrorWarnings.of(directory, run.history())
-                        .addTo(withTheBug(facts, judge.judge(run, bounds)));
+                        .addTo(
+                                withTheBug(
+                                        facts,
+                                        withUnmatchedInvariants(
+                                                directory, run, judge.judge(run, bounds))));
         boolean simulated = facts.cluster().equals(ClusterKind.SIM.toString());
         return run.nodes().isEmpty() || simulated
                 ? new NodeLogs(directory, facts.originNanos(), run.history()).explain(judgement)
@@ -174,6 +181,34 @@ public record JudgedRun(
 
     private static String noteLine(String note) {
         return "Note: " + note + "\n";
+    }
+
+    /// An invariant of the user's that matched no line has compared nothing. A series needs a line in any of its runs.
+    private static Judgement withUnmatchedInvariants(
+            RunDirectory directory, RunRecord run, Judgement judgement) {
+        List<String> unmatched =
+                directory.expected().entrySet().stream()
+                        .filter(what ->
+                                !what.getValue()
+                                        && what.getKey().startsWith(LogInvariant.EXPECTATION))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        if (unmatched.isEmpty()
+                || directory.facts().ofSearch()
+                || !run.checks().contains("nodes")
+                || Goal.in(run.history()).isEmpty()) {
+            return judgement;
+        }
+        List<Finding> findings = new ArrayList<>(judgement.findings());
+        findings.add(
+                Finding.undecided(
+                        "log invariants",
+                        UndecidedReason.NOTHING_TO_CHECK,
+                        new Verdict.Undecided(
+                                "no log has "
+                                        + String.join(", or ", unmatched)
+                                        + ": check its pattern, or run longer")));
+        return new Judgement(findings);
     }
 
     /// A run with a planted bug that did not show says nothing about the test, so it is not valid.

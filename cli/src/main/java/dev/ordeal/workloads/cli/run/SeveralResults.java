@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.run;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.results.report.RunSummary.Measured;
 import dev.ordeal.results.site.Run;
 import dev.ordeal.workloads.cli.results.FaultTotals;
@@ -132,7 +133,14 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
                 out.println(String.format(Locale.ROOT, "%,d not run: %s", left, part.rest.why));
             }
         }
-        String missing = FaultTotals.of(tested).missing();
+        String missing =
+                Stream.concat(
+                                Stream.of(FaultTotals.of(tested).missing())
+                                        .filter(faults -> !faults.isEmpty()),
+                                neverHappened(runs).stream()
+                                        .filter(what -> what.startsWith(LogInvariant.EXPECTATION))
+                                        .map(what -> "no log has " + Printable.line(what)))
+                        .collect(Collectors.joining("; "));
         ExitCode worst =
                 tally.note(Conclusion.NOT_EXERCISED, isWhole && !missing.isEmpty())
                         .conclusion(NEEDED)
