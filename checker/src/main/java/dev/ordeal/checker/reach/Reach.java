@@ -161,11 +161,13 @@ public final class Reach {
     /// For each entry of `--faults`, the number of strikes that count.
     public Map<String, Long> counted() {
         Map<String, Long> counted = new LinkedHashMap<>();
-        goal.faults()
-                .forEach(fault ->
-                        counted.put(
-                                fault.name(), attempts(fault).filter(Optional::isEmpty).count()));
+        goal.faults().forEach(fault -> counted.put(fault.name(), count(fault)));
         return counted;
+    }
+
+    /// The number of strikes of this fault that count.
+    public long count(RequestedFault fault) {
+        return attempts(fault).filter(Optional::isEmpty).count();
     }
 
     /// What is missing if this run alone has to test all that the user asked for.

@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Derives the [Goal] of a run from its plan.
@@ -25,20 +26,27 @@ public final class Goals {
             return scenario;
         }
         List<RequestedFault> entries =
-                Stream.of(faults.split(",", -1))
-                        .map(entry -> entry.strip().replaceAll("[: ]+", ":"))
-                        .distinct()
-                        .flatMap(entry -> requested(entry, spec).stream())
-                        .toList();
+                entries(
+                        faults,
+                        entry ->
+                                Faults.parse(entry, fault -> true, spec.services()).stream()
+                                        .filter(spec.faults()::contains)
+                                        .toList());
         return scenario.with(
                 scenario.plan().requesting(new FaultRequests(entries, /* mayAddStrikes= */ true)));
     }
 
-    private static Optional<RequestedFault> requested(String entry, RunSpec spec) {
-        List<Fault> variants =
-                Faults.parse(entry, fault -> true, spec.services()).stream()
-                        .filter(spec.faults()::contains)
-                        .toList();
+    /// The entries of a text of `--faults`, without those that stand for no fault.
+    public static List<RequestedFault> entries(
+            String faults, Function<String, List<Fault>> variants) {
+        return Stream.of(faults.split(",", -1))
+                .map(String::strip)
+                .distinct()
+                .flatMap(entry -> requested(entry, variants.apply(entry)).stream())
+                .toList();
+    }
+
+    public static Optional<RequestedFault> requested(String entry, List<Fault> variants) {
         return variants.stream()
                 .findFirst()
                 .map(first ->

@@ -8,6 +8,7 @@ import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.report.RunSummary;
 import dev.ordeal.workloads.campaign.Threads;
+import dev.ordeal.workloads.cli.results.FaultTotals;
 import dev.ordeal.workloads.cli.run.RunCommand;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.execute.Executor;
@@ -308,12 +309,10 @@ final class RecordedRuns {
         repetitions.noteSeed(turn, judged.plan, judgement);
         RunSummary.Measured measured = summary.figures();
         if (measured != null) {
-            // Also those that never take effect are counted.
-            summary.faults().forEach(kind -> turn.countEffective(kind, 0));
             turn.count(Coverage.OPERATIONS, measured.operations());
             turn.count(Coverage.UNKNOWN, measured.unknown());
             measured.events().forEach(turn::count);
-            measured.effective().forEach(turn::countEffective);
+            FaultTotals.of(summary).forEach(turn::countEffective);
         }
         triage.report(turn, judged.plan, judgement, judged.run, judged.command);
         violations.noteArguments(turn.campaign(), seed, combination(seed));

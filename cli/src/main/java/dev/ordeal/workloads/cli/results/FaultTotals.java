@@ -20,20 +20,24 @@ public record FaultTotals(Map<String, Long> effective) {
     public static FaultTotals of(List<Run> runs) {
         Map<String, Long> effective = new TreeMap<>();
         for (Run run : runs) {
-            RunSummary summary = run.summary();
-            Measured figures = summary.figures();
-            if (figures != null && !figures.counted().isEmpty()) {
-                figures.counted()
-                        .forEach((entry, times) -> effective.merge(entry, times, Long::sum));
-            } else if (figures != null) {
-                summary.faults()
-                        .forEach(kind -> {
-                            long times = figures.effective().getOrDefault(kind, 0L);
-                            effective.merge(kind, times, Long::sum);
-                        });
-            }
+            of(run.summary()).forEach((entry, times) -> effective.merge(entry, times, Long::sum));
         }
         return new FaultTotals(effective);
+    }
+
+    /// The numbers of one run, including the zeros.
+    public static Map<String, Long> of(RunSummary summary) {
+        Measured figures = summary.figures();
+        if (figures == null) {
+            return Map.of();
+        }
+        return figures.counted().isEmpty()
+                ? summary.faults().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        kind -> kind,
+                                        kind -> figures.effective().getOrDefault(kind, 0L)))
+                : figures.counted();
     }
 
     /// `faults that never took effect: clock, pause`; empty if each kind took effect.

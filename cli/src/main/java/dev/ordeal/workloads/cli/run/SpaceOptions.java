@@ -167,14 +167,16 @@ final class SpaceOptions {
                             Upgrade.usual());
             LiveClusters.requireFaults(base);
             Scenario finding = finding(base);
-            return new Space(
-                    base,
-                    rules.addTo(finding == null ? RunRules.DEFAULT : finding.rules(), base)
-                            .withDateOf(base),
-                    fixed,
-                    pace.isEmpty() ? null : RunCommand.faultPace(pace),
-                    disk == null ? null : DiskOption.kind(disk),
-                    finding);
+            Space space =
+                    new Space(
+                            base,
+                            rules.addTo(finding == null ? RunRules.DEFAULT : finding.rules(), base)
+                                    .withDateOf(base),
+                            fixed,
+                            pace.isEmpty() ? null : RunCommand.faultPace(pace),
+                            disk == null ? null : DiskOption.kind(disk),
+                            finding);
+            return faults == null ? space : space.requesting(faults);
         });
     }
 

@@ -222,4 +222,11 @@ final class SeveralRunsTest {
             assertThat(results).isEmptyDirectory();
         }
     }
+
+    @Test
+    void aNamedVariantHasToCountInSomeRun() {
+        assertThat(ordeal(RUN + " --nodes 2 --faults kill:one,kill:minority --seeds 1..4"))
+                .isEqualTo(2);
+        assertThat(last()).endsWith("faults that never took effect: kill:minority");
+    }
 }

@@ -7,10 +7,14 @@ import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.reach.Reach;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.virtual.world.ProgramTimers;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Arrival;
+import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.coverage.Features;
 import dev.ordeal.workloads.search.serial.SerialLesson;
@@ -38,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 /// @param profile null unless the try was a [Survey]
 /// @param episodes null in the journals of earlier releases
 /// @param serial null unless the try had serial episodes
+/// @param counted the texts of the faults of which a strike counted; null for applications, and in earlier releases
 public record Measurements(
         long activeNanos,
         long longestFaultNanos,
@@ -49,7 +54,8 @@ public record Measurements(
         @Nullable StartCost startCost,
         @Nullable Profile profile,
         @Nullable EpisodeResults episodes,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialLesson serial)
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialLesson serial,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> counted)
         implements Serializable {
     private static final List<String> RESTARTS = List.of("kill", "power", "stop");
 
@@ -98,7 +104,21 @@ public record Measurements(
                 isApplication ? null : StartCost.of(plan, outcome).orElse(null),
                 ProfileReader.read(plan, outcome, episodes).orElse(null),
                 EpisodeResults.of(history, episodes),
-                plan.hasSerialEpisodes() ? SerialLesson.of(plan, outcome, episodes) : null);
+                plan.hasSerialEpisodes() ? SerialLesson.of(plan, outcome, episodes) : null,
+                plan.isApplicationTry()
+                        ? null
+                        : Reach.of(history).map(reach -> counted(plan, reach)).orElse(null));
+    }
+
+    private static List<String> counted(Scenario plan, Reach reach) {
+        return plan.strikes().stream()
+                .map(Strike::fault)
+                .distinct()
+                .filter(fault ->
+                        reach.count(Goals.requested(fault.text(), List.of(fault)).orElseThrow())
+                                > 0)
+                .map(Fault::text)
+                .toList();
     }
 
     private static List<Step> beforeFaults(List<Step> steps, History history) {
@@ -144,7 +164,8 @@ public record Measurements(
                 startCost,
                 profile,
                 episodes,
-                serial);
+                serial,
+                counted);
     }
 
     private static long active(History history) {

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.search.guided;
 
 import dev.ordeal.checker.serial.Anomaly;
+import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.Scenario;
@@ -17,6 +18,7 @@ import dev.ordeal.workloads.search.serial.SerialSummary;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,12 @@ final class GuidedPlans implements PlanSource {
 
     /// What the planner learns when this generation is over.
     private final List<Runnable> pending = new ArrayList<>();
+
+    /// The texts of the faults of which a strike has counted.
+    private final Set<String> countedFaults = new HashSet<>();
+
+    /// Whether some valid try is from a release that did not measure that.
+    private boolean hasUncountedTries;
 
     private int tries;
     private int unknownTries;
@@ -168,7 +176,19 @@ final class GuidedPlans implements PlanSource {
         }
     }
 
+    boolean hasCounted(Fault fault) {
+        return countedFaults.contains(fault.text())
+                || (hasUncountedTries
+                        && behaviours().contains(Feature.ofFault(fault.kind(), fault.variant())));
+    }
+
     private void measure(int index, Observation seen) {
+        List<String> counted = seen.measurements() == null ? null : seen.measurements().counted();
+        if (counted == null) {
+            hasUncountedTries |= seen.result() == ExitCode.VALID;
+        } else if (seen.result() != ExitCode.UNDECIDED) {
+            countedFaults.addAll(counted);
+        }
         ApplicationPlanner application = planner.application;
         bounds.add(seen, application == null ? List.of() : application.count(index, seen));
         if (application != null) {

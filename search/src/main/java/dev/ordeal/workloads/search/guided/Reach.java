@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.checker.reach.RequestedFault;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Upgrade;
@@ -49,6 +50,14 @@ public record Reach(
         SortedMap<String, Boolean> expected = new TreeMap<>();
         subjects(seen, Feature.Kind.EXPECTED)
                 .forEach(what -> expected.put(what, seen.contains(Feature.Kind.REACHED.of(what))));
+        for (RequestedFault entry : space.requested()) {
+            expected.put(
+                    "a strike of %s that the system felt and the clients observed"
+                            .formatted(entry.name()),
+                    space.base().faults().stream()
+                            .filter(fault -> entry.includes(fault.kind(), fault.variant()))
+                            .anyMatch(search::hasCounted));
+        }
         SortedMap<String, Boolean> milestones = new TreeMap<>();
         Explorable.of(space.system())
                 .milestones()

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.checker.reach.RequestedFault;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.DiskKind;
@@ -14,6 +15,7 @@ import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// @param pace null: drawn
 /// @param disk null: drawn
 /// @param around a plan of which all tries are variants; null: none
+/// @param requested the entries of `--faults`, each of which has to count in some try
 public record Space(
         RunSpec base,
         RunRules rules,
@@ -40,7 +43,8 @@ public record Space(
         @Nullable FaultPace pace,
         @Nullable DiskKind disk,
         @Nullable Scenario around,
-        Share share) {
+        Share share,
+        List<RequestedFault> requested) {
     public enum Part {
         NODES,
         CLIENTS,
@@ -52,6 +56,7 @@ public record Space(
 
     public Space {
         fixed = Set.copyOf(fixed);
+        requested = List.copyOf(requested);
     }
 
     /// A search that shares its work with no other.
@@ -62,11 +67,33 @@ public record Space(
             @Nullable FaultPace pace,
             @Nullable DiskKind disk,
             @Nullable Scenario around) {
-        this(base, rules, fixed, pace, disk, around, Share.ALL);
+        this(base, rules, fixed, pace, disk, around, Share.ALL, List.of());
     }
 
     public Space withShare(Share other) {
-        return new Space(base, rules, fixed, pace, disk, around, other);
+        return new Space(base, rules, fixed, pace, disk, around, other, requested);
+    }
+
+    /// The same search, which has to test each entry of this text of `--faults`. The search of an application accounts
+    /// for its experiments instead, and one around a plan has the faults of that plan.
+    public Space requesting(String faults) {
+        if (isApplication(base) || around != null) {
+            return this;
+        }
+        return new Space(
+                base,
+                rules,
+                fixed,
+                pace,
+                disk,
+                around,
+                share,
+                Goals.entries(
+                        faults,
+                        entry ->
+                                Tolerance.parse(entry, base).stream()
+                                        .filter(faults(base.nodes())::contains)
+                                        .toList()));
     }
 
     TestedSystem system() {

@@ -134,7 +134,8 @@ final class AccountingTest {
                             null,
                             null,
                             null,
-                            journal.share());
+                            journal.share(),
+                            List.of());
             plans = new GuidedPlans(space);
             journal.replay(this::learn);
         }
@@ -197,7 +198,8 @@ final class AccountingTest {
                             null,
                             plans.tries() == 0 ? PROFILE : null,
                             new EpisodeResults(episodes.size(), reached, ""),
-                            lesson);
+                            lesson,
+                            null);
             Observation seen =
                     new Observation(
                             ExitCode.VALID,

@@ -101,6 +101,7 @@ final class ApplicationPlannerTest {
                                 null,
                                 null,
                                 EpisodeResults.NONE,
+                                null,
                                 null);
                 search.learn(
                         search.delta(new Observation(result, "", "", 1, 0, Map.of(), measured)));

@@ -16,6 +16,7 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.Tolerance;
+import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
 import dev.ordeal.workloads.session.ExitCode;
@@ -249,5 +250,44 @@ final class GuidedPlansTest {
                                 verdict(100, "n1 does not serve", true),
                                 verdict(100, "the JVM of the simulation ended", true)))
                 .containsOnly(ExitCode.UNDECIDED);
+    }
+
+    @Test
+    void eachNamedFaultHasToCountInSomeTry() {
+        String faults = "kill,partition:one-way";
+        RunSpec calm = Specs.ofRegisters("etcd", 5);
+        Space space =
+                new Space(
+                                calm.with(Tolerance.parse(faults, calm)),
+                                RunRules.DEFAULT,
+                                Set.of(),
+                                null,
+                                null,
+                                null)
+                        .requesting(faults);
+        GuidedPlans search = new GuidedPlans(space);
+        Measurements measured =
+                new Measurements(
+                        1,
+                        1,
+                        1,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        List.of("kill all", "partition one"));
+        search.learn(
+                search.delta(new Observation(ExitCode.VALID, "", "", 1, 0, Map.of(), measured)));
+
+        assertThat(Reach.of(space, search).expected())
+                .containsEntry(
+                        "a strike of kill that the system felt and the clients observed", true)
+                .containsEntry(
+                        "a strike of partition:one-way that the system felt and the clients observed",
+                        false);
     }
 }

@@ -42,7 +42,8 @@ final class RoundPlannerTest {
                                 null));
         Measurements measured =
                 new Measurements(
-                        1, 1, 1, List.of(), List.of(), List.of(), null, cost, null, null, null);
+                        1, 1, 1, List.of(), List.of(), List.of(), null, cost, null, null, null,
+                        null);
         List<Scenario> plans = new ArrayList<>();
         while (plans.size() < count) {
             Scenario plan = search.plan(search.tries());
