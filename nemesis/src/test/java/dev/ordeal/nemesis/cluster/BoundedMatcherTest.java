@@ -32,4 +32,17 @@ final class BoundedMatcherTest {
                 .isEqualTo(state);
         assertThat(unchecked).isEmpty();
     }
+
+    @Test
+    void coloursHideNoLineAndAreNoPartOfAGroup() {
+        BoundedMatcher colourBlind = new BoundedMatcher(Runnable::run, why -> {});
+        String line = "\033[31mFATAL\033[0m in term \033[1m7\033[0m";
+
+        assertThat(
+                        colourBlind
+                                .find(Pattern.compile("\\bFATAL in term (.*)"), line)
+                                .map(match -> match.group(1)))
+                .contains("7");
+        assertThat(colourBlind.find(Pattern.compile("\\e\\[31m"), line)).isPresent();
+    }
 }

@@ -17,6 +17,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
@@ -428,5 +429,26 @@ final class LinkProxyTest {
                     }
                 });
         return result;
+    }
+
+    @Test
+    void trafficCountsWhatWaitsAtACutButNoProbe() throws IOException {
+        try (Socket a = dial();
+                Socket b = listening.accept()) {
+            say(a, "first");
+            hear(b, "first");
+            Map<Link, Long> before = proxy.traffic();
+            assertThat(proxy.carries(A_TO_B, Duration.ofSeconds(20))).isTrue();
+            proxy.cut(Set.of(A_TO_B));
+            assertThat(proxy.traffic()).isEqualTo(before);
+
+            say(a, "held");
+            while (proxy.traffic().equals(before)) {
+                Thread.onSpinWait();
+            }
+            assertThat(proxy.traffic().get(B_TO_A)).isEqualTo(before.get(B_TO_A));
+            proxy.cut(Set.of());
+            hear(b, "held");
+        }
     }
 }

@@ -2,6 +2,10 @@ package dev.ordeal.workloads.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.Expectations;
+import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -9,6 +13,7 @@ import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.sim.VirtualTime;
+import dev.ordeal.results.report.Summary;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
@@ -95,5 +100,20 @@ final class InterruptTest {
             runner.close();
         }
         assertThat(phases(history.history())).doesNotContain(RunPhase.LOAD);
+    }
+
+    @Test
+    void theLastLineSaysThatTheRunWasCutShort() {
+        long unused = interrupt(false);
+        RunRecord run =
+                new RunRecord(
+                        history.history(),
+                        List.of(),
+                        List.of("linearizable register", "progress"),
+                        Expectations.none());
+        Summary summary = Summary.of(new Judge().judge(run, Bounds.defaults()));
+
+        assertThat(summary.verdict()).isEqualTo("valid");
+        assertThat(summary.sentence()).endsWith("but the run was cut short");
     }
 }
