@@ -57,15 +57,11 @@ public final class Reach {
         this.records = StrikeRecord.allIn(history.nemesis());
         this.skipped = history.nemesis(FaultSkipped.class).toList();
         Calls all = new Calls(Call.allIn(history, goal));
-        Map<String, Long> gone = goneSince(history, records);
-        Calls load =
+        Calls wholeLoad =
                 all.between(
-                                history.enteredNanos(RunPhase.LOAD),
-                                history.enteredNanos(RunPhase.HEAL))
-                        .where(call ->
-                                call.isAnswered()
-                                        || call.toNanos()
-                                                < gone.getOrDefault(call.node(), Long.MAX_VALUE));
+                        history.enteredNanos(RunPhase.LOAD), history.enteredNanos(RunPhase.HEAL));
+        Set<String> gone = gone(history, records, wholeLoad);
+        Calls load = wholeLoad.where(call -> call.isAnswered() || !gone.contains(call.node()));
         this.observation = new Observation(goal, all, load, records);
         this.healthyTime = new HealthyTime(load, records);
         this.leaders =
@@ -78,14 +74,16 @@ public final class Reach {
         return of(history, Collections.emptyNavigableMap());
     }
 
-    /// @param loggedLeaders the nodes that logged that they lead, by the time of that line in the history
+    /// The same with what the logs say about leaders.
+///
+/// @param loggedLeaders the nodes that logged that they lead, by the time of that line in the history
     public static Optional<Reach> of(History history, NavigableMap<Long, String> loggedLeaders) {
         return Goal.in(history).map(goal -> new Reach(goal, history, loggedLeaders));
     }
 
-    /// The nodes that owe no answers from some time on: a fault has destroyed their data, or they ended by themselves,
-    /// which the check `nodes` judges.
-    private static Map<String, Long> goneSince(History history, List<StrikeRecord> strikes) {
+    /// The nodes that owe no answers because they stayed down: a fault has destroyed their data, or they ended by
+    /// themselves, which the check `nodes` judges.
+    private static Set<String> gone(History history, List<StrikeRecord> strikes, Calls load) {
         Map<Integer, Set<String>> returned = new HashMap<>();
         history.nemesis(FaultLifted.class)
                 .forEach(lift ->
@@ -97,13 +95,18 @@ public final class Reach {
                 Set<String> back = returned.getOrDefault(strike.fault().id(), Set.of());
                 strike.nodes().stream()
                         .filter(node -> !back.contains(node))
-                        .forEach(node -> gone.putIfAbsent(node, strike.beganNanos()));
+                        .forEach(node -> gone.putIfAbsent(node, strike.endedNanos()));
             }
         }
         history.nemesis(NodeFailed.class)
                 .filter(failure -> failure.hasEnded() && !failure.isRoutine())
-                .forEach(failure -> gone.merge(failure.node(), failure.timeNanos(), Math::min));
-        return gone;
+                .forEach(failure -> gone.merge(failure.node(), failure.timeNanos(), Math::max));
+        gone.entrySet()
+                .removeIf(since ->
+                        load.since(since.getValue())
+                                .any(call ->
+                                        call.isServed() && call.node().equals(since.getKey())));
+        return gone.keySet();
     }
 
     private JudgedStrike judge(StrikeRecord strike) {

@@ -61,7 +61,16 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
                 isLoadLost
                         ? requested
                         : gaps.stream().map(Gap::fault).filter(Objects::nonNull).toList();
-        int count = missing.size() * (isRealTime || rest > Reach.FAILOVER_NANOS ? 1 : 2);
+        // An earlier fault may have made most variants of a kind impossible, as a damaged disk does
+        // to removals of members.
+        int choices =
+                needsRest
+                        ? 1
+                        : missing.stream()
+                                .mapToInt(entry -> entry.variants().size())
+                                .max()
+                                .orElse(1);
+        int count = missing.size() * strikesPerFault(isRealTime, attempt, choices);
         long minNanos = isLoadLost ? Math.min(2 * spec.time().toNanos(), MAX_MAKE_UP_NANOS) : 0;
 
         SplittableRandom random = new SplittableRandom(spec.seed() * 31 + attempt).split();
@@ -73,14 +82,19 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
                     spec.faults().stream()
                             .filter(fault -> entry.includes(fault.kind(), fault.variant()))
                             .toList();
-            // The variants take turns, because an earlier fault may have made some of them
-            // impossible.
-            Fault fault = variants.get((attempt * count + turn) / missing.size() % variants.size());
+            Fault fault = variants.get((attempt + turn / missing.size()) % variants.size());
             long duration = durationNanos(fault, scenario) + attempt * SECOND;
             strikes.add(new Strike(0, at, duration, fault, random.nextLong()));
             at += duration + rest;
         }
         return Optional.of(new Extension(strikes, at));
+    }
+
+    private static int strikesPerFault(boolean isRealTime, int attempt, int variants) {
+        if (isRealTime) {
+            return Math.min(attempt + 1, variants);
+        }
+        return variants == 1 ? 2 : Math.min(variants, 4) << attempt;
     }
 
     /// The first planned strike of its kind shows the pace that the user chose.

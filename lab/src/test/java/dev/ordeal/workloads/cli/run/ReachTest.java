@@ -28,11 +28,13 @@ final class ReachTest {
     /// `-Dordeal.runs=200` measures the share of undecided runs.
     @Test
     void theCorrectServiceIsValidUnderEightKindsOfFault() {
+        Integer runs = Integer.getInteger("ordeal.runs");
+        // In these runs a damaged disk takes a node away for good.
+        IntStream seeds = runs == null ? IntStream.of(5, 15, 98) : IntStream.rangeClosed(1, runs);
         String run =
                 "run register --cluster sim --faults partition,kill,pause,clock,power,network,disk,membership --nodes 3 --rate 15 --time 15s --seed ";
         assertThat(
-                        IntStream.rangeClosed(1, Integer.getInteger("ordeal.runs", 4))
-                                .mapToObj(seed -> seed + " " + ordeal(run + seed).getLast())
+                        seeds.mapToObj(seed -> seed + " " + ordeal(run + seed).getLast())
                                 .filter(line -> !line.contains(" VALID: ")))
                 .isEmpty();
     }
