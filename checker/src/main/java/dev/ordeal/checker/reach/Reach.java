@@ -75,8 +75,8 @@ public final class Reach {
     }
 
     /// The same with what the logs say about leaders.
-///
-/// @param loggedLeaders the nodes that logged that they lead, by the time of that line in the history
+    ///
+    /// @param loggedLeaders the nodes that logged that they lead, by the time of that line in the history
     public static Optional<Reach> of(History history, NavigableMap<Long, String> loggedLeaders) {
         return Goal.in(history).map(goal -> new Reach(goal, history, loggedLeaders));
     }

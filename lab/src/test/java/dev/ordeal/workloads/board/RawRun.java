@@ -118,6 +118,18 @@ final class RawRun {
                 .readAll();
     }
 
+    /// A strike begins before its first injection is in force.
+    private long beginning(JsonNode injection) {
+        return nemesis.stream()
+                .filter(line ->
+                        has(line, "f", "strike-start")
+                                && line.at("/value/id").equals(injection.at("/value/strike")))
+                .findFirst()
+                .orElse(injection)
+                .path("time")
+                .asLong();
+    }
+
     List<Fault> faults() {
         List<Fault> faults = new ArrayList<>();
         for (JsonNode line : nemesis) {
@@ -146,7 +158,9 @@ final class RawRun {
                         new Fault(
                                 line.path("f").asText(),
                                 strike,
-                                line.path("time").asLong(),
+                                line.equals(own.getFirst())
+                                        ? beginning(line)
+                                        : line.path("time").asLong(),
                                 to,
                                 hasEffect));
             }
