@@ -1,8 +1,10 @@
 package dev.ordeal.nemesis.cluster;
 
+import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -46,12 +48,19 @@ public record ProcessMark(long limit) {
     /// All with this mark, also zombies.
     public List<ProcessHandle> processes() {
         Pattern line = Pattern.compile(pattern());
-        return ProcessHandle.allProcesses().filter(it -> line.matcher(limits(it)).find()).toList();
+        // ProcessHandle.allProcesses would also read the statistics of each, which takes several
+        // times as long.
+        return Stream.ofNullable(new File("/proc").list())
+                .flatMap(Stream::of)
+                .filter(name ->
+                        Character.isDigit(name.charAt(0)) && line.matcher(limits(name)).find())
+                .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+                .toList();
     }
 
-    private static String limits(ProcessHandle process) {
-        try {
-            return Files.readString(Path.of("/proc", Long.toString(process.pid()), "limits"));
+    private static String limits(String pid) {
+        try (InputStream in = new FileInputStream("/proc/" + pid + "/limits")) {
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             return ""; // It has ended.
         }
