@@ -14,8 +14,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -28,8 +28,8 @@ import java.util.zip.GZIPOutputStream;
 /// security policy allows only the scripts that it was made with, by their hash, so even a mistake here could run nothing.
 public final class HtmlPage {
     private static final String CHARTS = "/META-INF/resources/webjars/uplot/1.6.30/";
-    private static final Pattern DIRECTIONS =
-            Pattern.compile("[\\u061c\\u200e\\u200f\\u202a-\\u202e\\u2066-\\u2069]");
+    private static final String DIRECTIONS =
+            "\u061c\u200e\u200f\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069";
     private static final Pattern PLACE = Pattern.compile("@([A-Z]+)@");
 
     private HtmlPage() {}
@@ -64,11 +64,20 @@ public final class HtmlPage {
     }
 
     private static String embedded(String json) {
-        // Values may change the direction of the text after them, as in Printable.
-        return DIRECTIONS
-                .matcher(Secrets.KNOWN.maskedJson(json).replace("<", "\\u003c"))
-                .replaceAll(it ->
-                        String.format(Locale.ROOT, "\\\\\\\\u%04x", (int) it.group().charAt(0)));
+        String text = Secrets.KNOWN.maskedJson(json);
+        StringBuilder safe = new StringBuilder(text.length());
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            if (next == '<') {
+                safe.append("\\u003c");
+            } else if (next > 127 && DIRECTIONS.indexOf(next) >= 0) {
+                // Values may change the direction of the text after them, as in Printable.
+                safe.append("\\\\u").append(HexFormat.of().toHexDigits(next));
+            } else {
+                safe.append(next);
+            }
+        }
+        return safe.toString();
     }
 
     /// The data with its secrets masked, compressed with gzip, in Base64.
