@@ -175,8 +175,8 @@ final class ContainerNode implements ChaosNode {
         ContainerFaults link =
                 new ContainerFaults(
                         sender.engine(), Path.of(""), node -> sender.state() != State.DOWN);
-        link.started(LINK.from(), sender.id(), address -> true);
-        link.started(LINK.to(), receiver.id(), address -> true);
+        link.started(LINK.from(), sender.id());
+        link.started(LINK.to(), receiver.id());
         return link;
     }
 }

@@ -251,8 +251,8 @@ final class AnyImageIT {
                 GenericContainer<?> second = follower()) {
             try (ContainerFaults faults = faults(engine)) {
                 assertThat(faults.enableClocks()).isEmpty();
-                faults.started(N1, first.getContainerId(), address -> true);
-                faults.started(N2, second.getContainerId(), address -> true);
+                faults.started(N1, first.getContainerId());
+                faults.started(N2, second.getContainerId());
 
                 faults.impair(strongest(Impairment.LOSSY));
                 assertThat(faults.arrivals(Set.of(FORTH), 1_000).get(FORTH)).isBetween(450, 750);
@@ -309,8 +309,8 @@ final class AnyImageIT {
                             "-nodes=127.0.0.1:1,127.0.0.1:2");
             try {
                 assertThat(faults.enableClocks()).isEmpty();
-                faults.started(N1, guest, address -> true);
-                faults.started(N2, other.getContainerId(), address -> true);
+                faults.started(N1, guest);
+                faults.started(N2, other.getContainerId());
                 faults.clocks().set(N1, Duration.ofHours(1).toNanos(), 1);
                 assertThat(hoursAhead(owner)).isZero();
                 assertThatThrownBy(() -> faults.cut(Set.of(FORTH)))

@@ -81,8 +81,8 @@ final class ContainerLinksIT {
     @BeforeEach
     void startHelpers(@TempDir Path directory) {
         faults = new ContainerFaults(ContainerEngine.ofCommand(), directory, node -> true);
-        faults.started(LINK.from(), CONTAINERS.getFirst(), address -> true);
-        faults.started(LINK.to(), CONTAINERS.getLast(), address -> true);
+        faults.started(LINK.from(), CONTAINERS.getFirst());
+        faults.started(LINK.to(), CONTAINERS.getLast());
     }
 
     @AfterEach

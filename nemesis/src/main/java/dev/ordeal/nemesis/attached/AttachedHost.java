@@ -131,7 +131,7 @@ final class AttachedHost extends PublishedHost<String> {
             started.put(node, startedAt);
             if (containers != null) {
                 String container = ask(() -> ((InContainers) system).container(node));
-                containers.started(node, container, address -> true);
+                containers.started(node, container);
             }
         } catch (ClusterException e) {
             if (life(node) != Life.DEAD && startedAt.equals(system.startedAt(node))) {

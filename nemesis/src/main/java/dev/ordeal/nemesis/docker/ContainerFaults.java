@@ -152,18 +152,14 @@ public final class ContainerFaults implements AutoCloseable {
     }
 
     /// Gives a container that was just started its helper, and the faults that are in force.
-    ///
-    /// @param isPeerAddress whether other nodes may use this address of the container
-    public void started(NodeId id, String container, Predicate<String> isPeerAddress) {
+    public void started(NodeId id, String container) {
         Node node = nodes.computeIfAbsent(id, first -> new Node());
         node.lock.lock();
         try {
             closeHelper(node);
             if (!closed) {
                 Inspection found = engine.inspect(container);
-                SortedMap<String, String> addresses = new TreeMap<>(found.addresses());
-                addresses.values().removeIf(isPeerAddress.negate());
-                takeOver(node, ContainerAddresses.assigned(addresses));
+                takeOver(node, ContainerAddresses.assigned(found.addresses()));
                 startHelper(id, node, container, found);
                 updateAddresses(node);
             }

@@ -280,7 +280,7 @@ final class DockerHost extends PublishedHost<String> {
             throw new ClusterException(
                     "%s cannot be started: %s%s".formatted(node, reason, advice), e);
         }
-        faults().started(node, started(node), address -> true);
+        faults().started(node, started(node));
         ClusterException.attempt("delete " + gate, () -> Files.deleteIfExists(gate));
         files.upload(List.of(GATE));
         if (spec.disks() && whyNoDisks().isEmpty()) {
