@@ -70,7 +70,8 @@ final class RawRun {
         }
     }
 
-    record Fault(String kind, JsonNode strike, long from, long to, boolean hasEffect) {
+    record Fault(
+            String kind, JsonNode strike, long from, long inForce, long to, boolean hasEffect) {
         List<String> nodes() {
             return strike.path("nodes").valueStream().map(JsonNode::asText).toList();
         }
@@ -161,6 +162,7 @@ final class RawRun {
                                 line.equals(own.getFirst())
                                         ? beginning(line)
                                         : line.path("time").asLong(),
+                                line.path("time").asLong(),
                                 to,
                                 hasEffect));
             }

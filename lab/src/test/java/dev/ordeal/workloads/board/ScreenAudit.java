@@ -408,8 +408,8 @@ final class ScreenAudit {
                 || faults.stream()
                         .anyMatch(fault ->
                                 fault.nodes().contains(node)
-                                        && fault.from() >= lastSign
-                                        && fault.from() <= moment
+                                        && fault.inForce() >= lastSign
+                                        && fault.inForce() <= moment
                                         && fault.strike()
                                                 .path("fault")
                                                 .asText()

@@ -43,7 +43,7 @@ final class DiskCalls {
                 .filter(strike -> strike.triggerEvent().isDiskCall())
                 .filter(strike ->
                         operations.stream()
-                                .anyMatch(operation -> isRunning(operation, strike.fromNanos())))
+                                .anyMatch(operation -> isRunning(operation, strike.inForceNanos())))
                 .forEach(strike -> nodes.addAll(strike.nodes()));
         List<Operation> candidates =
                 run.history().operations().stream()
@@ -80,10 +80,10 @@ final class DiskCalls {
         return run.timeline.struck().stream()
                 .filter(strike ->
                         strike.takesDown()
-                                && strike.fromNanos() >= operation.invokedNanos()
+                                && strike.inForceNanos() >= operation.invokedNanos()
                                 && strike.nodes().contains(String.valueOf(operation.node())))
                 .mapToLong(strike ->
-                        strike.kind().equals("stop") ? strike.toNanos() : strike.fromNanos())
+                        strike.kind().equals("stop") ? strike.toNanos() : strike.inForceNanos())
                 .reduce(Math.min(answeredNanos, run.endOf(operation)), Math::min);
     }
 
@@ -97,8 +97,8 @@ final class DiskCalls {
                                 .anyMatch(strike ->
                                         strike.kind().equals("starve")
                                                 && running.getFirst().invokedNanos()
-                                                        < strike.fromNanos()
-                                                && strike.fromNanos()
+                                                        < strike.inForceNanos()
+                                                && strike.inForceNanos()
                                                         <= running.getLast().invokedNanos()
                                                 && nanos < strike.toNanos()
                                                 && running.getLast().returnedNanos()

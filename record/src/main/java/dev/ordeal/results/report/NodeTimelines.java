@@ -111,7 +111,7 @@ record NodeTimelines(String node, List<Span> spans, List<Event> events) {
         Optional<Long> death(Timeline timeline, Predicate<Timeline.Strike> isFatal) {
             return timeline.struck().stream()
                     .filter(strike -> isFatal.test(strike) && strike.nodes().contains(node))
-                    .map(Timeline.Strike::fromNanos)
+                    .map(Timeline.Strike::inForceNanos)
                     .filter(at -> at >= Math.max(started, lastSeen - SIGNAL_NANOS) && at <= until)
                     .findFirst()
                     .map(at -> Math.min(until, Math.max(at, lastSeen + 1)));

@@ -30,7 +30,7 @@ record PowerFailures(ReportedRun run) {
     String losses(Timeline.Strike strike) {
         // The history notes a strike just after it has happened.
         String losses =
-                between(strike.fromNanos() - 1_000_000, strike.toNanos())
+                between(strike.inForceNanos() - 1_000_000, strike.toNanos())
                         .filter(line -> strike.hits(line.node(), "power"))
                         .map(line -> line.undone().orElseThrow().inWords() + " on " + line.node())
                         .collect(Collectors.joining("; "));

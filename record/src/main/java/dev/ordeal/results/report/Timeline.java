@@ -38,6 +38,7 @@ record Timeline(
     /// One planned fault, from the moment it began until it was lifted.
     ///
     /// @param trigger the event for which it waited, such as `after "fsync wal"`; empty if it came at a time
+    /// @param inForceNanos when it had certainly hit its nodes, which may have worked until then
     /// @param toNanos the end of the history if it was never lifted
     /// @param where in words: which links were cut, which nodes were killed
     /// @param effective the result of the probe; null if there was none
@@ -50,6 +51,7 @@ record Timeline(
             @JsonIgnore String variant,
             @JsonIgnore String trigger,
             @JsonProperty("from") long fromNanos,
+            @JsonIgnore long inForceNanos,
             @JsonProperty("to") long toNanos,
             List<String> nodes,
             String where,
@@ -195,7 +197,11 @@ record Timeline(
 
     private static Strike strike(
             FaultRef fault, List<NemesisEvent> events, @Nullable StrikeRecord record, long end) {
-        long from = record == null ? events.getFirst().timeNanos() : record.beganNanos();
+        // A node that has reached a trigger is held until the fault is in force.
+        long from =
+                record == null || !fault.trigger().isEmpty()
+                        ? events.getFirst().timeNanos()
+                        : record.beganNanos();
         long to = end;
 
         Set<String> nodes = new TreeSet<>();
@@ -248,6 +254,7 @@ record Timeline(
                 fault.variant(),
                 fault.trigger(),
                 from,
+                record == null ? from : record.inForceNanos(),
                 Math.max(from, to),
                 List.copyOf(nodes),
                 hit.isEmpty() ? impaired : hit,
