@@ -176,8 +176,12 @@ final class Assumptions {
     private Shortfall withGoal(List<Gap> gaps, List<String> earlierReasons) {
         List<String> reasons = new ArrayList<>(earlierReasons);
         if (missingOperations().isEmpty()) {
-            new LoadAnswers(history, new FaultPeriods(history), /* onlyProgress= */ false)
-                    .totalFailure()
+            LoadAnswers answers =
+                    new LoadAnswers(history, new FaultPeriods(history), /* onlyProgress= */ false);
+            // The try of a search may have too few calls to judge each node by, and nothing extends
+            // it.
+            boolean hasRequests = reach.filter(it -> !it.goal().faults().isEmpty()).isPresent();
+            (hasRequests ? answers.totalFailure() : answers.shortcoming())
                     .ifPresent(reasons::addFirst);
         }
         if (reasons.isEmpty()) {
