@@ -70,7 +70,7 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
                                 .mapToInt(entry -> entry.variants().size())
                                 .max()
                                 .orElse(1);
-        int count = missing.size() * strikesPerFault(isRealTime, attempt, choices);
+        int count = missing.size() * strikesPerFault(spec.cluster(), attempt, choices);
         long minNanos = isLoadLost ? Math.min(2 * spec.time().toNanos(), MAX_MAKE_UP_NANOS) : 0;
 
         SplittableRandom random = new SplittableRandom(spec.seed() * 31 + attempt).split();
@@ -90,11 +90,16 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
         return Optional.of(new Extension(strikes, at));
     }
 
-    private static int strikesPerFault(boolean isRealTime, int attempt, int variants) {
-        if (isRealTime) {
+    private static int strikesPerFault(RunSpec.ClusterKind cluster, int attempt, int variants) {
+        if (cluster.isRealTime()) {
             return Math.min(attempt + 1, variants);
         }
-        return variants == 1 ? 2 : Math.min(variants, 4) << attempt;
+        // State machines are so cheap to simulate that their last attempt can be thorough.
+        int factor =
+                cluster == RunSpec.ClusterKind.SIM && attempt == REST_NANOS.size() - 1
+                        ? 12
+                        : 1 << attempt;
+        return variants == 1 ? 2 : Math.min(variants, 4) * factor;
     }
 
     /// The first planned strike of its kind shows the pace that the user chose.
