@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.HistoryBuilder;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
+import dev.ordeal.checker.history.Result;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ class NodeFailuresTest {
 
     private static Finding nodes(NodeFailed... failures) {
         HistoryBuilder builder = new HistoryBuilder();
+        builder.invoke(0, 0, "read", "k", new Result.Unknown(), "n1", null);
         Arrays.stream(failures).forEach(builder::nemesis);
         RunRecord record =
                 new RunRecord(

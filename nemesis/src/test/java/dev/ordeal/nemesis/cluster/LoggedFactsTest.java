@@ -81,7 +81,7 @@ final class LoggedFactsTest {
             textBlock =
                     """
                     commit   | 1 is a, 2 is b, 3 is c / 1 is a, 3 is c / 3 is c, 9 is x
-                    commit   | 1@1 is a, 2@1 is b, restart, 1@1 is a, 2@1 is b, 3@4 is c /
+                    commit   | 1@1 is a, 2@1 is b, restart, 1@1 is a, 2@1 is b, 3@4 is c / 3@4 is c
                     commit   | 1@2 is a, 2 is b / 0x2 is b
                     election | leads 1, restart, leads 3 / leads 2, leads 2 /
                     """)
