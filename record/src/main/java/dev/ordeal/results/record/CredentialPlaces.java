@@ -102,7 +102,7 @@ final class CredentialPlaces {
     static final Pattern TOKEN_PLACE =
             Pattern.compile("(?i)(?:(?:" + TOKEN + ")" + ASSIGNED + "|bearer )" + VALUE);
 
-    /// Group 1 of each is a key if it [looks random][#looksRandom]: the user of a URL, a parameter, or the end of a webhook.
+    /// Group 1 of each is a key if it looks random: the user of a URL, a parameter, or the end of a webhook.
     static final List<Pattern> KEY_PLACES =
             Stream.of(
                             "://([^\\s:/@\"]+)(?::|:\\*{3})?@",
