@@ -45,6 +45,9 @@ final class RateControl {
 
     private boolean hasAnswer;
 
+    /// From a fault until the answer to a change that began after it.
+    private boolean isFailingOver;
+
     private boolean isWarmingUp = true;
     private double lastThroughput = Double.NaN;
     private double bestThroughput;
@@ -82,21 +85,31 @@ final class RateControl {
     Consumer<Completion> track(NodeId node, Operation operation) {
         long began = scheduler.nanos();
         boolean hadFault = hasFault.getAsBoolean();
+        boolean wasExcused = isExcused();
         return completion -> {
-            hasAnswer |= Retries.isCertain(completion);
+            if (Retries.isCertain(completion)) {
+                hasAnswer = true;
+                isFailingOver &= hadFault || operation.reads();
+            }
             meter.noteEnd(
                     node,
                     operation,
                     completion,
                     scheduler.nanos() - began,
-                    hadFault || hasFault.getAsBoolean());
+                    wasExcused || isExcused());
         };
     }
 
     void noteSkipped() {
-        if (!hasFault.getAsBoolean()) {
+        if (!isExcused()) {
             meter.noteSkipped();
         }
+    }
+
+    /// Whether a fault or the failover after it explains missing answers.
+    private boolean isExcused() {
+        isFailingOver |= hasFault.getAsBoolean();
+        return isFailingOver;
     }
 
     private void adjustWarmUp(LoadMeter.Reading reading) {

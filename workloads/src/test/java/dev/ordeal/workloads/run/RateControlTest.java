@@ -111,16 +111,17 @@ final class RateControlTest {
     }
 
     @Test
-    void timeoutsDuringAFaultAreNoOverload() {
+    void timeoutsDuringAFaultAndItsFailoverAreNoOverload() {
         assertThat(warmUp()).isEqualTo(PLANNED);
         hasFault = true;
         silent = Set.copyOf(NODES);
+        load(2);
+        hasFault = false;
         load(10);
 
         assertThat(control.result().orElseThrow().slowdown()).isEmpty();
         assertThat(sent).as("a trickle during the outage").isBetween(150, 500);
 
-        hasFault = false;
         silent = Set.of();
         load(3);
         load(10);
