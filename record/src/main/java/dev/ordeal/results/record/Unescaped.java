@@ -65,22 +65,23 @@ final class Unescaped {
     }
 
     private static String decode(Matcher escape) {
-        if (escape.group("byte") instanceof String digits) {
-            return Character.toString(Integer.parseInt(digits, 16));
+        if (escape.group("byte") != null) {
+            return Character.toString(Integer.parseInt(escape.group("byte"), 16));
         }
-        if (escape.group("octal") instanceof String digits) {
-            return Character.toString(Integer.parseInt(digits, 8));
+        if (escape.group("octal") != null) {
+            return Character.toString(Integer.parseInt(escape.group("octal"), 8));
         }
-        if (escape.group("unit") instanceof String digits) {
-            return bytesOf(Integer.parseInt(digits, 16));
+        if (escape.group("unit") != null) {
+            return bytesOf(Integer.parseInt(escape.group("unit"), 16));
         }
-        if (escape.group("hex") instanceof String digits) {
-            return bytesOf(Integer.parseInt(digits, 16));
+        if (escape.group("hex") != null) {
+            return bytesOf(Integer.parseInt(escape.group("hex"), 16));
         }
-        if (escape.group("decimal") instanceof String digits) {
-            return bytesOf(Integer.parseInt(digits));
+        if (escape.group("decimal") != null) {
+            return bytesOf(Integer.parseInt(escape.group("decimal")));
         }
-        return escape.group("name") instanceof String name ? NAMED.getOrDefault(name, "") : "";
+        String name = escape.group("name");
+        return name == null ? "" : NAMED.getOrDefault(name, "");
     }
 
     private static String bytesOf(int character) {

@@ -50,7 +50,7 @@ final class SabotageTest {
     private static final Completion TIMEOUT = new Completion.Unknown("timed out");
 
     /// A way to spoil a test, with a pattern for the reason that an undecided verdict must give.
-    private enum Sabotage {
+    enum Sabotage {
         ONE_NODE_HANGS("n1.*timed out", hanging(request -> request.node().equals(ToyStore.LEADER))),
         READS_OF_ONE_NODE_HANG(
                 "(n1.*read|read.*n1).*timed out",
