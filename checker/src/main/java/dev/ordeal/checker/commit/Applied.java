@@ -12,10 +12,16 @@ import org.jspecify.annotations.Nullable;
 /// @param incarnation the number of the node's start, from 1
 /// @param nanos the machine's monotonic clock
 /// @param entry equal on all correct nodes, so that nodes in memory share one object
-public record Applied(String node, int incarnation, long nanos, Entry entry) {
+/// @param line the line of the node's log that states it; null if the node keeps records of its own
+public record Applied(
+        String node, int incarnation, long nanos, Entry entry, @Nullable String line) {
     /// The kind of an entry that is only known from a line of a node's log. Its `op` is the text that stands for it, and its term is 0
     /// if the line has none.
     @Internal public static final String LOGGED = "logged";
+
+    public Applied(String node, int incarnation, long nanos, Entry entry) {
+        this(node, incarnation, nanos, entry, null);
+    }
 
     /// An entry of the log, and the result of applying it.
     ///

@@ -49,7 +49,8 @@ public final class ElectionRules {
     }
 
     private static NodeFact fact(NodeStreams node, NodeEvent event, long term, String what) {
-        return new NodeFact(node.node(), event.incarnation(), 0, term, what, event.nanos());
+        return new NodeFact(
+                node.node(), event.incarnation(), 0, term, what, event.nanos(), event.line());
     }
 
     private static NodeFact became(NodeStreams node, Role leader) {

@@ -14,6 +14,11 @@ public sealed interface NodeEvent {
     /// Monotonic clock of the machine.
     long nanos();
 
+    /// The line of the node's log that states it; null if the node keeps records of its own.
+    default @Nullable String line() {
+        return null;
+    }
+
     /// The term that the node was in; -1 if the event does not say it.
     default long currentTerm() {
         return switch (this) {
@@ -35,16 +40,37 @@ public sealed interface NodeEvent {
             long term,
             @Nullable String vote,
             long lastIndex,
-            long lastTerm)
+            long lastTerm,
+            @Nullable String line)
             implements NodeEvent {
         public static final long UNKNOWN = -1;
+
+        public Started(
+                int incarnation,
+                long nanos,
+                long term,
+                @Nullable String vote,
+                long lastIndex,
+                long lastTerm) {
+            this(incarnation, nanos, term, vote, lastIndex, lastTerm, null);
+        }
     }
 
     /// The node changed its role: `follower`, `pre-candidate`, `candidate`, `leader`.
-    record Role(int incarnation, long nanos, String role, long term, @Nullable String leader)
+    record Role(
+            int incarnation,
+            long nanos,
+            String role,
+            long term,
+            @Nullable String leader,
+            @Nullable String line)
             implements NodeEvent {
         public static final String LEADER = "leader";
         public static final String FOLLOWER = "follower";
+
+        public Role(int incarnation, long nanos, String role, long term, @Nullable String leader) {
+            this(incarnation, nanos, role, term, leader, null);
+        }
 
         public boolean leads() {
             return role.equals(LEADER);
@@ -52,14 +78,24 @@ public sealed interface NodeEvent {
     }
 
     /// The node voted. Recorded after the vote was durable.
-    record Vote(int incarnation, long nanos, long term, @Nullable String vote)
-            implements NodeEvent {}
+    record Vote(
+            int incarnation, long nanos, long term, @Nullable String vote, @Nullable String line)
+            implements NodeEvent {
+        public Vote(int incarnation, long nanos, long term, @Nullable String vote) {
+            this(incarnation, nanos, term, vote, null);
+        }
+    }
 
     /// The node learned of a newer term.
     ///
     /// @param confirmed the index up to which it had confirmed to the leader of the term before that it stores the leader's log;
     /// [#UNCONFIRMED] if the node does not record it
-    record Term(int incarnation, long nanos, long term, long confirmed) implements NodeEvent {}
+    record Term(int incarnation, long nanos, long term, long confirmed, @Nullable String line)
+            implements NodeEvent {
+        public Term(int incarnation, long nanos, long term, long confirmed) {
+            this(incarnation, nanos, term, confirmed, null);
+        }
+    }
 
     /// The node uses the configuration in this entry of its log from now on, committed or not (thesis §4.1). Also recorded after a
     /// start.

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param term that it concerns, or 0
 /// @param what a description
 /// @param nanos when the node recorded it, on the machine's monotonic clock; null if that is unknown
+/// @param line the line of the node's log from which it was taken; null if there is none
 public record NodeFact(
         String node,
         int incarnation,
@@ -19,8 +20,21 @@ public record NodeFact(
         long term,
         String what,
         @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
-                @Nullable Long nanos) {
+                @Nullable Long nanos,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
+                @Nullable String line) {
     private static final String CONFIGURATION = "used the members ";
+
+    /// A record that was not taken from a log.
+    public NodeFact(
+            String node,
+            int incarnation,
+            long index,
+            long term,
+            String what,
+            @Nullable Long nanos) {
+        this(node, incarnation, index, term, what, nanos, null);
+    }
 
     /// A record without a time.
     public NodeFact(String node, int incarnation, long index, long term, String what) {
@@ -48,7 +62,8 @@ public record NodeFact(
                 entry.index(),
                 entry.term(),
                 what,
-                entry.nanos());
+                entry.nanos(),
+                entry.line());
     }
 
     /// A line of the node's log.

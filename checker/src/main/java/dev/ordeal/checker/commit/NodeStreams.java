@@ -232,13 +232,15 @@ public record NodeStreams(
                         value(line.get("value")),
                         line.path("applied").asBoolean(true),
                         text(line, "result"),
-                        text(line, "digest")));
+                        text(line, "digest")),
+                text(line, "line"));
     }
 
     /// Empty for events that are for readers, and that no rule needs.
     private static Optional<NodeEvent> event(JsonNode line, long aheadNanos) {
         int life = (int) number(line, "incarnation");
         long at = number(line, "nanos") - aheadNanos;
+        String source = text(line, "line");
         long confirmed = line.path("confirmed").asLong(NodeEvent.UNCONFIRMED);
         return Optional.ofNullable(
                 switch (line.path("event").asText()) {
@@ -249,15 +251,18 @@ public record NodeStreams(
                                     number(line, "term"),
                                     text(line, "vote"),
                                     line.path("lastIndex").asLong(NodeEvent.Started.UNKNOWN),
-                                    line.path("lastTerm").asLong());
+                                    line.path("lastTerm").asLong(),
+                                    source);
                     case "role" -> {
                         String role = line.path("role").asText();
                         yield new NodeEvent.Role(
-                                life, at, role, number(line, "term"), text(line, "leader"));
+                                life, at, role, number(line, "term"), text(line, "leader"), source);
                     }
                     case "vote" ->
-                            new NodeEvent.Vote(life, at, number(line, "term"), text(line, "vote"));
-                    case "term" -> new NodeEvent.Term(life, at, number(line, "term"), confirmed);
+                            new NodeEvent.Vote(
+                                    life, at, number(line, "term"), text(line, "vote"), source);
+                    case "term" ->
+                            new NodeEvent.Term(life, at, number(line, "term"), confirmed, source);
                     case "configuration" ->
                             new NodeEvent.Configuration(
                                     life,

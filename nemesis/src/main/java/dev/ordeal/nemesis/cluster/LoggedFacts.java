@@ -46,7 +46,8 @@ final class LoggedFacts {
                     JsonNodeFactory.instance
                             .objectNode()
                             .put("incarnation", Math.max(1, incarnation))
-                            .put("nanos", nanos);
+                            .put("nanos", nanos)
+                            .put("line", NodeLog.shown(line));
             try {
                 if (invariant.rule() == LogInvariant.Rule.APPLIED) {
                     addEntry(fact, invariant, groups);
