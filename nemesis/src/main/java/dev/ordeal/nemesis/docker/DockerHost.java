@@ -713,6 +713,9 @@ final class DockerHost extends PublishedHost<String> {
                                         .filter(node -> life(node) == Life.RUNNING)
                                         .forEach(node -> stop(docker, node)));
                 cleanUp(
+                        "fetch the nodes' logs",
+                        () -> mounted.values().forEach(MountedDirectory::follow));
+                cleanUp(
                         "fetch the nodes' data",
                         () -> mounted.values().forEach(files -> files.download("")));
                 cleanUp("end the helpers", this::closeHelpers);

@@ -122,7 +122,10 @@ final class RunMounts implements AutoCloseable {
             FileServer server = FileServer.ofVolume(docker, volume, labels);
             servers.add(server);
             server.openToAllUsers();
-            monotonicAheadNanos = server.monotonicAheadNanos();
+            // All nodes share one clock, so they must get the same estimate.
+            if (!areShared && servers.size() == 1) {
+                monotonicAheadNanos = server.monotonicAheadNanos();
+            }
             return new VolumeCopy(directory, volume, server);
         } catch (IOException e) {
             throw new ClusterException(

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Collection;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -97,9 +98,20 @@ final class TarFiles {
                     Files.createDirectories(file);
                 } else if (entry.getLinkFlag() == TarConstants.LF_NORMAL) {
                     Files.createDirectories(file.getParent());
-                    Files.copy(tar, file, StandardCopyOption.REPLACE_EXISTING);
+                    replace(file, tar);
                 }
             }
+        }
+    }
+
+    /// A transfer that breaks off leaves the earlier copy of the file, which may be a log that the judge reads.
+    private static void replace(Path file, InputStream content) throws IOException {
+        Path partial = file.resolveSibling(".partial-" + UUID.randomUUID());
+        try {
+            Files.copy(content, partial);
+            Files.move(partial, file, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(partial);
         }
     }
 }
