@@ -69,9 +69,10 @@ final class BankSnapshots extends DataRules {
         if (reads == 0) {
             open("no read can be compared with a total: --initial says the first balances");
         }
+        Compared compared = Compared.of(reads, Unit.READ);
         return finding(
-                "every read has all accounts and the same total",
-                Compared.of(reads, Unit.READ),
+                compared.words(Unit.READ) + " had all accounts and the same total",
+                compared,
                 Map.of("reads", reads));
     }
 

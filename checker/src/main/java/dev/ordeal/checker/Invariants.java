@@ -19,12 +19,13 @@ final class Invariants {
 
     static Finding check(History history) {
         Predicate<String> selected = rule -> !rule.equals(RepeatedAnswers.RULE);
+        Compared compared = Compared.of(history.size(), Unit.OPERATION);
         return check(
                 history,
                 NAME,
                 selected,
-                "no step broke a rule of the algorithm",
-                Compared.of(history.size(), Unit.OPERATION));
+                "no step broke a rule of the algorithm during " + compared.words(Unit.OPERATION),
+                compared);
     }
 
     /// @param selected selects the rules to report

@@ -76,13 +76,15 @@ final class OperationProgress {
         }
         tries.forEach((what, tried) -> judge(what, tried, worked.contains(tried.getFirst().f())));
         KeyProbe.allIn(history).forEach(this::judge);
+        Compared compared =
+                Compared.of(tries.values().stream().mapToInt(List::size).sum(), Unit.OPERATION);
         return Finding.of(
                         NAME,
                         withVanishedConnection(),
                         open.stream().limit(SHOWN).toList(),
-                        "each kind of operation was answered after healing",
-                        Compared.of(
-                                tries.values().stream().mapToInt(List::size).sum(), Unit.OPERATION),
+                        "each kind of operation was answered after healing, in "
+                                + compared.words(Unit.OPERATION),
+                        compared,
                         List.of(),
                         Map.of())
                 .withWarnings(slowestRecovery().stream().toList());

@@ -1,6 +1,7 @@
 package dev.ordeal.checker.declared;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.OffendingRows;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,6 @@ public record NoRows(String query) implements Promise {
                                         Stream.of(answer.read())));
             }
         }
-        return "the query found no rows";
+        return "the query found no rows in " + inspection.compared().words(Compared.Unit.READ);
     }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.checker.declared;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import java.math.BigDecimal;
@@ -69,7 +70,8 @@ public record Total(
                                                                             + " of each row",
                                                             Cells.shown(answer.rows()))));
         }
-        return "the total lies between what was acknowledged and what was tried";
+        return "in %s, the total lies between what was acknowledged and what was tried"
+                .formatted(inspection.compared().words(Compared.Unit.READ));
     }
 
     /// A null counts as 0, because that is SQL's sum of no rows.
