@@ -1,7 +1,5 @@
 package dev.ordeal.checker;
 
-import dev.ordeal.checker.commit.NodeEvent;
-import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.checker.history.Operation;
@@ -18,10 +16,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -101,7 +97,7 @@ final class Assumptions {
             return finding(reasons);
         }
         Shortfall shortfall =
-                reach.filter(it -> it.goal().answers() != Goal.Answers.NOT_NEEDED).isPresent()
+                reach.filter(it -> it.goal().answers().areNeededAroundStrikes()).isPresent()
                         ? withGoal(gaps, reasons)
                         : new AnswerThresholds(run).addTo(reasons);
         Finding finding =
@@ -124,15 +120,7 @@ final class Assumptions {
                 && faults.planned() > 0) {
             return Optional.empty();
         }
-        NavigableMap<Long, String> leaders = new TreeMap<>();
-        for (NodeStreams node : run.logged()) {
-            node.events().stream()
-                    .filter(event -> event instanceof NodeEvent.Role role && role.leads())
-                    .forEach(event ->
-                            leaders.put(
-                                    event.nanos() - run.expectations().originNanos(), node.node()));
-        }
-        return Reach.of(history, leaders);
+        return run.reach();
     }
 
     private List<Gap> gaps() {

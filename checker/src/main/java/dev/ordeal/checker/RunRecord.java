@@ -1,8 +1,14 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.reach.Reach;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /// The input of the judge: the record of a run, and the checks that it must pass.
 ///
@@ -58,5 +64,19 @@ public record RunRecord(
 
     RunRecord with(History other) {
         return new RunRecord(other, nodes, checks, expectations, state, ownChecks, logged);
+    }
+
+    /// What the run has reached of its goal; empty if it has none. Unlike the history alone, the logs may show that a
+    /// strike missed the leader.
+    @Internal
+    public Optional<Reach> reach() {
+        NavigableMap<Long, String> leaders = new TreeMap<>();
+        for (NodeStreams node : logged) {
+            node.events().stream()
+                    .filter(event -> event instanceof NodeEvent.Role role && role.leads())
+                    .forEach(event ->
+                            leaders.put(event.nanos() - expectations.originNanos(), node.node()));
+        }
+        return Reach.of(history, leaders);
     }
 }

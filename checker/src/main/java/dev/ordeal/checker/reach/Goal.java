@@ -31,8 +31,17 @@ public record Goal(
         /// Those to each of the user's operations, of which Ordeal does not know whether they write.
         EACH_OPERATION,
 
-        /// None in particular. Episodes, test commands, upgrades and checks of progress make their own requests.
-        NOT_NEEDED
+        /// Only those while no fault is in force. The load of an upgrade ends with the rollout, before the last node
+        /// has answered again.
+        WHILE_HEALTHY,
+
+        /// None in particular. Episodes, test commands, comparisons of versions and checks of progress make their own
+        /// requests.
+        NOT_NEEDED;
+
+        public boolean areNeededAroundStrikes() {
+            return this == READS_AND_WRITES || this == EACH_OPERATION;
+        }
     }
 
     public Goal {

@@ -104,7 +104,7 @@ final class Observation {
     }
 
     Optional<String> whyNot(StrikeRecord strike) {
-        if (goal.answers() == Goal.Answers.NOT_NEEDED) {
+        if (!goal.answers().areNeededAroundStrikes()) {
             return Optional.empty();
         }
         if (!load.between(strike.beganNanos() - 2 * goal.timeoutNanos(), strike.endedNanos())

@@ -5,7 +5,6 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
-import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryWriter;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.checker.serial.VersionCheck;
@@ -306,13 +305,11 @@ public final class Session {
                     || cancellation.isCancelled()) {
                 return judged;
             }
-            History history = JudgedRun.record(directory).history();
+            RunRecord record = JudgedRun.record(directory);
             Optional<Extension> extension =
                     Extension.closing(
-                            Reach.of(history).map(Reach::gaps).orElse(List.of()),
-                            scenario,
-                            attempt);
-            if (extension.isEmpty() || !history.hasEnded()) {
+                            record.reach().map(Reach::gaps).orElse(List.of()), scenario, attempt);
+            if (extension.isEmpty() || !record.history().hasEnded()) {
                 return judged;
             }
             replan(extension.get().appendedTo(scenario.withRules(rules)));

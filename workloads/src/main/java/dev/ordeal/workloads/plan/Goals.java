@@ -5,8 +5,10 @@ import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.checker.reach.RequestedFault;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.workload.Workload;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -16,24 +18,30 @@ import java.util.stream.Stream;
 public final class Goals {
     private Goals() {}
 
-    /// The same plan, in whose run each of these entries has to count. The faults beside an upgrade only need to take
-    /// effect by kind, because a strike that is added later would miss the upgrade.
+    /// The same plan, in whose run each of these entries has to count. A run with an upgrade is not
+    /// extended for that, because the added strikes would miss the upgrade.
     ///
     /// @param faults the text of `--faults` from which the plan was drawn
     public static Scenario requesting(String faults, Scenario scenario) {
         RunSpec spec = scenario.spec();
-        if (spec.faults().isEmpty() || spec.upgradeFrom() != null) {
+        List<Fault> others = Upgrade.excludedFrom(spec.faults());
+        if (others.isEmpty()) {
             return scenario;
         }
         List<RequestedFault> entries =
-                entries(
-                        faults,
-                        entry ->
-                                Faults.parse(entry, fault -> true, spec.services()).stream()
-                                        .filter(spec.faults()::contains)
-                                        .toList());
+                new ArrayList<>(
+                        entries(
+                                faults,
+                                entry ->
+                                        Faults.parse(entry, fault -> true, spec.services()).stream()
+                                                .filter(others::contains)
+                                                .toList()));
+        requested(Upgrade.KIND, Upgrade.among(spec.faults())).ifPresent(entries::add);
         return scenario.with(
-                scenario.plan().requesting(new FaultRequests(entries, /* mayAddStrikes= */ true)));
+                scenario.plan()
+                        .requesting(
+                                new FaultRequests(
+                                        entries, /* mayAddStrikes= */ spec.upgradeFrom() == null)));
     }
 
     /// The entries of a text of `--faults`, without those that stand for no fault.
@@ -77,10 +85,13 @@ public final class Goals {
         RunSpec spec = scenario.spec();
         if (scenario.isApplicationTry()
                 || !scenario.plan().episodes().isEmpty()
-                || spec.upgradeFrom() != null
+                || scenario.onlyComparesVersions()
                 || spec.workload().name().equals(OwnLoad.TESTS)
                 || CheckRole.areOnlyOfProgress(scenario.checks())) {
             return Goal.Answers.NOT_NEEDED;
+        }
+        if (spec.upgradeFrom() != null) {
+            return Goal.Answers.WHILE_HEALTHY;
         }
         return spec.workload().own().isPresent()
                 ? Goal.Answers.EACH_OPERATION

@@ -27,6 +27,7 @@ import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.workloads.run.DraftHistory.Part;
 import java.util.ArrayList;
@@ -159,8 +160,11 @@ final class Recorder {
         }
     }
 
-    boolean hasRequestedFaults() {
-        return goal != null && !goal.faults().isEmpty();
+    /// Whether missing strikes are made up for after the planned load, instead of being retried at once.
+    boolean isExtendedForMissingStrikes() {
+        return goal != null
+                && !goal.faults().isEmpty()
+                && goal.faults().stream().noneMatch(fault -> fault.kind().equals(Upgrade.KIND));
     }
 
     /// Adds an event about what the run has reached. It shifts neither the times of other events nor the moments at which
@@ -223,13 +227,15 @@ final class Recorder {
         log(
                 operation,
                 it -> it.invoke(now, process, f, operation.key(), value, node, session, sequence));
-        outline(it -> it.invoke(now, process, f, null, value, node, null, 0));
+        if (recordsOperations) {
+            outline(it -> it.invoke(now, process, f, null, value, node, null, 0));
+        }
     }
 
     void complete(long process, Operation operation, CallResult result) {
         long now = now();
         log(operation, completion(now, process, operation.f(), operation.key(), result));
-        if (outline != null) {
+        if (outline != null && recordsOperations) {
             boolean isOk = result.completion() instanceof Completion.Ok;
             outline.add(completion(now, process, operation.f(), null, isOk ? DONE : result));
         }

@@ -257,7 +257,7 @@ final class Strikes {
                         .filter(strike -> strike.fault().kind().equals(kind))
                         .map(Strike::id)
                         .toList();
-        return !recorder.hasRequestedFaults()
+        return !recorder.isExtendedForMissingStrikes()
                 && ids.size() < ATTEMPTS
                 && finished.containsAll(ids)
                 && ids.stream().noneMatch(effective::contains);

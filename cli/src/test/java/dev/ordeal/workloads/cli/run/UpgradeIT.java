@@ -150,6 +150,18 @@ final class UpgradeIT {
     }
 
     @Test
+    void aNamedFaultThatNeverStrikesBesideTheUpgradeIsMissed() throws IOException {
+        change("harmless");
+
+        assertThat(
+                        project.ordeal(
+                                2,
+                                RUN
+                                        + "main --faults upgrade:all,pause:store,pause:worker --pace 1s,30s"))
+                .containsPattern("pause:(store|worker) was requested, but never took effect");
+    }
+
+    @Test
     void equalVersionsProveNothing() {
         assertThat(project.ordeal(2, RUN + "main"))
                 .contains("no service differs between the two versions");

@@ -8,6 +8,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.reach.Reach;
+import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.Services;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /// @param profile null unless the try was a [Survey]
 /// @param episodes null in the journals of earlier releases
 /// @param serial null unless the try had serial episodes
-/// @param counted the texts of the faults of which a strike counted; null for applications, and in earlier releases
+/// @param counted the texts of the faults of which a strike counted; null in earlier releases
 public record Measurements(
         long activeNanos,
         long longestFaultNanos,
@@ -105,19 +106,23 @@ public record Measurements(
                 ProfileReader.read(plan, outcome, episodes).orElse(null),
                 EpisodeResults.of(history, episodes),
                 plan.hasSerialEpisodes() ? SerialLesson.of(plan, outcome, episodes) : null,
-                plan.isApplicationTry()
-                        ? null
-                        : Reach.of(history).map(reach -> counted(plan, reach)).orElse(null));
+                outcome.record().reach().map(reach -> counted(plan, outcome, reach)).orElse(null));
     }
 
-    private static List<String> counted(Scenario plan, Reach reach) {
-        return plan.strikes().stream()
+    /// The search aims the faults of an application at services. Such a strike also counts for the fault without an aim.
+    private static List<String> counted(Scenario plan, Outcome outcome, Reach reach) {
+        return Stream.concat(plan.strikes().stream(), outcome.strikes().stream())
                 .map(Strike::fault)
                 .distinct()
                 .filter(fault ->
                         reach.count(Goals.requested(fault.text(), List.of(fault)).orElseThrow())
                                 > 0)
+                .flatMap(fault ->
+                        fault instanceof AtService aimed
+                                ? Stream.of(fault, aimed.fault())
+                                : Stream.of(fault))
                 .map(Fault::text)
+                .distinct()
                 .toList();
     }
 

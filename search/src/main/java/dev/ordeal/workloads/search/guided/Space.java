@@ -74,10 +74,10 @@ public record Space(
         return new Space(base, rules, fixed, pace, disk, around, other, requested);
     }
 
-    /// The same search, which has to test each entry of this text of `--faults`. The search of an application accounts
-    /// for its experiments instead, and one around a plan has the faults of that plan.
+    /// The same search, which has to test each entry of this text of `--faults`. A search around a plan
+    /// has the faults of that plan.
     public Space requesting(String faults) {
-        if (isApplication(base) || around != null) {
+        if (around != null) {
             return this;
         }
         return new Space(
