@@ -36,6 +36,10 @@ final class Core {
         return operations;
     }
 
+    History history() {
+        return history;
+    }
+
     int size() {
         return operations.size();
     }

@@ -220,16 +220,19 @@ record Registers(Core core) {
     private Optional<Diagnosis> lostWrite(Operation by, String later) {
         if (read(by)) {
             String saw = core.saw(by, "");
-            return Diagnosis.found("lost write: %s, and nobody after it: %s", saw, later);
+            return Diagnosis.found("lost write: %s, which then disappeared: %s", saw, later);
         }
         boolean everSeen = core.ofTheSameObject().anyMatch(it -> found(it).equals(left(by)));
         return Diagnosis.found(
-                "lost write: %s wrote %s, which nobody %s: %s",
-                core.who(by), text(left(by)), everSeen ? "read again" : "ever read", later);
+                "lost write: %s wrote %s, which %s: %s",
+                core.who(by),
+                text(left(by)),
+                everSeen ? "was read and then disappeared" : "nobody ever read",
+                later);
     }
 
     /// Whether a newer value was gone, and not only unknown to a node that is behind. From the first operation that found an old value, all is as
-    /// if the object had gone back to it. One read alone does not show that; a second one does, or a compare-and-set that changed the old value.
+    /// if the object had gone back to it. A compare-and-set that changed the old value shows that, and [reads may][LossOrLag].
     private boolean isGone(Operation newer, Set<Object> old) {
         List<Operation> finders =
                 core.ofTheSameObject()
@@ -249,7 +252,8 @@ record Registers(Core core) {
                 stale.stream()
                         .filter(it -> change.isEmpty() || !core.before(change.get(), it))
                         .toList();
-        return (witnesses.size() > 1 || witnesses.stream().anyMatch(Registers::cas))
+        return (witnesses.stream().anyMatch(Registers::cas)
+                        || new LossOrLag(core.history()).isLoss(newer, witnesses))
                 && followFrom(
                         finders.stream().filter(it -> core.before(first, it)).toList(),
                         old,

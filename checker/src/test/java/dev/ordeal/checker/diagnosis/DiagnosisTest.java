@@ -65,11 +65,11 @@ class DiagnosisTest {
                 p4 read  x      40..50  ok 3
                 """;
         String lost =
-                "lost write of x: process p3 read 5, and nobody after it: 8 ms later process p4 still read 3";
+                "lost write of x: process p3 read 5, which then disappeared: 8 ms later process p4 still read 3";
         says(seen + "p5 read  x      60..70  ok 3", lost, 0, 2, 3);
         says(
                 seen + "p5 cas   x 3 8  60..70  ok",
-                "lost write of x: process p2 wrote 5, which nobody read again: 30 ms later process p5 still replaced 3 with 8",
+                "lost write of x: process p2 wrote 5, which was read and then disappeared: 30 ms later process p5 still replaced 3 with 8",
                 0,
                 1,
                 4);
@@ -94,7 +94,7 @@ class DiagnosisTest {
                 p4 read  x      48..60  ok 3
                 p3 read  x      80..90  ok 6
                 """,
-                "lost write of x: process p1 wrote 5, which nobody read again: 10 ms later process p3 still read 3",
+                "lost write of x: process p1 wrote 5, which was read and then disappeared: 10 ms later process p3 still read 3",
                 0,
                 1,
                 3);
