@@ -66,8 +66,13 @@ public final class AgedKeys {
     }
 
     /// A warning if over a quarter of the operations came after many unknown outcomes on their key. The few keys that live long on
-    /// purpose have a smaller share.
+    /// purpose have a smaller share. If reads may lag, any run with fixed keys is weak.
     private static Optional<String> weakness(RunRecord run) {
+        if (run.checks().stream().anyMatch(StaleReadsCheck::isName)
+                && event(run.history(), READ_BACK).isEmpty()) {
+            return Optional.of(
+                    "the keys did not retire, and reads that may lag cannot show the loss of a write that was overwritten later: use many more --keys");
+        }
         if (run.checks().stream()
                 .noneMatch(check ->
                         LinearizableCheck.isName(check) || check.startsWith(QueueDelivery.NAME))) {

@@ -51,6 +51,7 @@ final class Checks {
                             .or(() -> ReadBack.named(name).map(this::readBack))
                             .or(() -> SessionGuarantees.named(name))
                             .or(() -> SequentialCheck.named(name))
+                            .or(() -> StaleReadsCheck.named(name))
                             .or(() -> TransactionCheck.named(name))
                             .or(() -> bankSnapshots(name))
                             .map(Checks::ofClients)

@@ -69,7 +69,10 @@ public final class KnownOperations {
     private static Optional<Model<?>> model(String check) {
         for (String level :
                 new String[] {
-                    LinearizableCheck.PREFIX, SequentialCheck.SEQUENTIAL, BankSnapshots.PREFIX
+                    LinearizableCheck.PREFIX,
+                    SequentialCheck.SEQUENTIAL,
+                    StaleReadsCheck.PREFIX,
+                    BankSnapshots.PREFIX
                 }) {
             if (check.startsWith(level)) {
                 return Models.named(check.substring(level.length()));

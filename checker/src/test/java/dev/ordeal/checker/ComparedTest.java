@@ -70,6 +70,7 @@ final class ComparedTest {
                             "watch"),
                     row("SequentialCheck", "sequential register", "read"),
                     row("SessionGuarantees", "monotonic-reads", "read"),
+                    row("StaleReadsCheck", "stale-reads register", "read"),
                     row("TestCommands", TestCommands.NAME, "test"),
                     row("TransactionCheck", "serializable list-append", ""),
                     row("Versions", Versions.REVISIONS, "read"));

@@ -63,15 +63,10 @@ record Call(
                 || operation.hasMismatch()
                 || errorKind == ErrorKind.REFUSED_HALFWAY) {
             reply = Reply.SERVED;
-        } else if (UNREACHED.matcher(error).find()) {
-            reply = Reply.NONE;
-        } else if (operation.outcome() == Outcome.FAILED) {
-            reply = to - from < goal.timeoutNanos() ? Reply.DECLINED : Reply.NONE;
         } else {
-            reply =
-                    errorKind != ErrorKind.OTHER || REDIRECTED.matcher(error).find()
-                            ? Reply.DECLINED
-                            : Reply.NONE;
+            boolean isLate =
+                    operation.outcome() == Outcome.FAILED && to - from >= goal.timeoutNanos();
+            reply = isDeclined(operation, errorKind) && !isLate ? Reply.DECLINED : Reply.NONE;
         }
         return new Call(
                 from,
@@ -81,6 +76,18 @@ record Call(
                 goal.answers() == Goal.Answers.READS_AND_WRITES ? readOrWrite : operation.f(),
                 reply,
                 reply == Reply.SERVED ? "" : error);
+    }
+
+    /// Whether an operation ended with an error that came from its node.
+    static boolean isDeclined(Operation operation, ErrorKind errorKind) {
+        String error = Objects.requireNonNullElse(operation.error(), "");
+        return !UNREACHED.matcher(error).find()
+                && switch (operation.outcome()) {
+                    case OK -> false;
+                    case FAILED -> true;
+                    case UNKNOWN ->
+                            errorKind != ErrorKind.OTHER || REDIRECTED.matcher(error).find();
+                };
     }
 
     boolean isServed() {
