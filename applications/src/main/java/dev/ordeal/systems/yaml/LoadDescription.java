@@ -116,6 +116,9 @@ final class LoadDescription {
         if (!List.of("list-append", "rw-register").contains(kind)) {
             levels.add(Claims.LINEARIZABLE);
         }
+        if (Claims.readsMayLag(kind)) {
+            levels.add(Claims.STALE_READS);
+        }
         if (kind.equals("queue")) {
             levels.add(Claims.UNORDERED);
             levels.add(Claims.AT_LEAST_ONCE);
@@ -143,7 +146,16 @@ final class LoadDescription {
                 String known = String.join(", ", judged(kind));
                 all.problem(
                         "claims",
-                        "claims." + kind + " must be one of " + known + ", not \"" + level + "\"");
+                        "claims."
+                                + kind
+                                + " must be one of "
+                                + known
+                                + ", not \""
+                                + level
+                                + "\""
+                                + (level.equals(Claims.STALE_READS)
+                                        ? ", which is for register and kv"
+                                        : ""));
             }
         });
         List<String> lacking = all.optionalTexts("lacks").orElse(List.of());

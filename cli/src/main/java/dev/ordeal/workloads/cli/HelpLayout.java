@@ -54,7 +54,7 @@ enum HelpLayout {
                     new Group("Load", "--time --clients --rate --keys --fixed-keys --timeout"),
                     new Group(
                             "Checks and output",
-                            "--allow --ignore --stop-on-violation --json --verbose --results --keep --private --help"));
+                            "--claim --allow --ignore --stop-on-violation --json --verbose --results --keep --private --help"));
 
     private static final Group RARE_COMMANDS =
             new Group(

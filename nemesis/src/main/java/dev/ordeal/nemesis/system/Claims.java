@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.checker.api.Internal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,10 @@ import java.util.TreeSet;
 public record Claims(SortedMap<String, String> levels, SortedSet<String> lacking) {
     /// Every operation takes effect at one moment between its call and its return.
     public static final String LINEARIZABLE = "linearizable";
+
+    /// For `register` and `kv`: changes are linearizable, a read may return any earlier committed state, and in the end
+    /// all nodes have the latest one.
+    public static final String STALE_READS = "stale-reads";
 
     /// For queues: each element is delivered once, in any order.
     public static final String UNORDERED = "unordered";
@@ -52,6 +57,12 @@ public record Claims(SortedMap<String, String> levels, SortedSet<String> lacking
         SortedMap<String, String> more = new TreeMap<>(levels);
         more.put(kind, level);
         return new Claims(more, lacking);
+    }
+
+    /// Whether [#STALE_READS] can be claimed for this kind of data.
+    @Internal
+    public static boolean readsMayLag(String kind) {
+        return kind.equals("register") || kind.equals("kv");
     }
 
     /// The level for this kind of data; empty if the system does not have it.

@@ -212,7 +212,7 @@ final class DescriptionTest {
                 Arguments.of(
                         "register: linearizable",
                         "register: eventual",
-                        "ordeal.yaml:10: claims.register must be one of linearizable, not \"eventual\""),
+                        "ordeal.yaml:10: claims.register must be one of linearizable, stale-reads, not \"eventual\""),
                 Arguments.of(
                         "register: linearizable",
                         "queue: ordered",

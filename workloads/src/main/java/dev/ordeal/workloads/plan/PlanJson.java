@@ -90,6 +90,7 @@ public final class PlanJson {
                     "hasShortWaits",
                     "keptLogLines",
                     "retiresKeys",
+                    "claim",
                     "plannedInVersion");
 
     /// The settings of nodes that came with version 4.

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.virtual.world.World;
+import dev.ordeal.workloads.workload.KeyLifetime;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 /// @param plannedInVersion the version of `plan.json` in which the plan was first stored. It stays when the plan is
 /// replayed, shrunk or stored again
 /// @param retiresKeys whether the runner replaces the planned keys by fresh ones as they age
+/// @param claim the level to check in place of the one that the system claims; empty: none
 public record RunRules(
         List<String> ignoredChecks,
         List<String> allowedFailures,
@@ -37,7 +39,8 @@ public record RunRules(
         boolean hasShortWaits,
         List<String> keptLogLines,
         int plannedInVersion,
-        boolean retiresKeys) {
+        boolean retiresKeys,
+        String claim) {
     public static final RunRules DEFAULT =
             new RunRules(List.of(), List.of(), ClusterSpec.START_TIMEOUT);
 
@@ -61,7 +64,8 @@ public record RunRules(
                 false,
                 List.of(),
                 PlanJson.VERSION,
-                false);
+                false,
+                "");
     }
 
     /// Whether the plan is older than this version of `plan.json`, and so must run without what that version added.
@@ -82,7 +86,8 @@ public record RunRules(
                 hasShortWaits,
                 keptLogLines,
                 plannedInVersion,
-                retiresKeys);
+                retiresKeys,
+                claim);
     }
 
     /// Adds failures to the allowed ones.
@@ -98,7 +103,8 @@ public record RunRules(
                 hasShortWaits,
                 keptLogLines,
                 plannedInVersion,
-                retiresKeys);
+                retiresKeys,
+                claim);
     }
 
     public RunRules keepingLogLine(String pattern) {
@@ -113,7 +119,8 @@ public record RunRules(
                 hasShortWaits,
                 union(keptLogLines, List.of(pattern)),
                 plannedInVersion,
-                retiresKeys);
+                retiresKeys,
+                claim);
     }
 
     public RunRules withStartTimeout(Duration timeout) {
@@ -128,7 +135,8 @@ public record RunRules(
                 hasShortWaits,
                 keptLogLines,
                 plannedInVersion,
-                retiresKeys);
+                retiresKeys,
+                claim);
     }
 
     public RunRules withSettle(Duration pause) {
@@ -143,7 +151,8 @@ public record RunRules(
                 hasShortWaits,
                 keptLogLines,
                 plannedInVersion,
-                retiresKeys);
+                retiresKeys,
+                claim);
     }
 
     /// The same rules with the date that the description of the system has today.
@@ -165,7 +174,8 @@ public record RunRules(
                 hasShortWaits,
                 keptLogLines,
                 plannedInVersion,
-                retiresKeys);
+                retiresKeys,
+                claim);
     }
 
     RunRules withImpatience(boolean impatient) {
@@ -180,7 +190,31 @@ public record RunRules(
                 hasShortWaits,
                 keptLogLines,
                 plannedInVersion,
-                retiresKeys);
+                retiresKeys,
+                claim);
+    }
+
+    public RunRules claiming(String level) {
+        return new RunRules(
+                ignoredChecks,
+                allowedFailures,
+                startTimeout,
+                settle,
+                isImpatient,
+                date,
+                hasLegacyReads,
+                hasShortWaits,
+                keptLogLines,
+                plannedInVersion,
+                retiresKeys,
+                level);
+    }
+
+    /// The same rules with keys that retire, if reads may lag in such a run: see [KeyLifetime#withLaggingReads].
+    public RunRules retiringKeysIfReadsLag(RunSpec spec) {
+        return spec.staleReadsCheck(claim).isPresent() && spec.userChecks().isEmpty()
+                ? retiringKeys()
+                : this;
     }
 
     RunRules retiringKeys() {
@@ -195,7 +229,8 @@ public record RunRules(
                 hasShortWaits,
                 keptLogLines,
                 plannedInVersion,
-                true);
+                true,
+                claim);
     }
 
     private static List<String> union(List<String> first, List<String> second) {

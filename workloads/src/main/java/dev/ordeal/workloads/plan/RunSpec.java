@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.plan;
 
+import dev.ordeal.checker.StaleReadsCheck;
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.RequestTemplates;
@@ -15,6 +16,7 @@ import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.CheckProgram;
+import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.DescribedRequests;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.FinalChecks;
@@ -305,6 +307,12 @@ public record RunSpec(
                 "%s cannot run %s: it supports %s"
                         .formatted(known.name(), workload.name(), String.join(", ", claimed)));
         require(
+                Claims.readsMayLag(workload.name())
+                        || !known.claims()
+                                .of(workload.name())
+                                .equals(Optional.of(Claims.STALE_READS)),
+                "stale-reads can be claimed for register and kv, not for " + workload.name());
+        require(
                 simulable || cluster != ClusterKind.SIM,
                 known.name()
                         + " is not written for --cluster sim: use --cluster simulation, which runs unmodified programs");
@@ -327,15 +335,14 @@ public record RunSpec(
     /// The names of the checks of the run: those of the workload, without checks that need streams that the nodes do not write.
     /// In simulation there is also the check of invariants, and clients of some systems can repeat their requests.
     public List<String> checks() {
-        Optional<TestedSystem> found = KnownSystems.named(system);
-        TestedSystem known = found.orElse(null);
-        Optional<String> level =
-                found.flatMap(it -> it.claims().of(workload.name()))
-                        .or(() ->
-                                SimulatedSystems.named(system)
-                                        .flatMap(it -> it.level(workload.name())));
-        List<String> checks =
-                new ArrayList<>(level.map(workload::checks).orElseGet(workload::checks));
+        return checks("");
+    }
+
+    /// The checks for another level than the system claims, unless `claim` is empty.
+    @Internal
+    public List<String> checks(String claim) {
+        TestedSystem known = KnownSystems.named(system).orElse(null);
+        List<String> checks = new ArrayList<>(workloadChecks(claim));
         if (known != null && !(known instanceof NodeEvidence)) {
             checks.removeAll(FROM_NODES);
             // A single node has no other log to be compared with.
@@ -352,6 +359,7 @@ public record RunSpec(
         // Only chores change the revision without a value that clients can see.
         if (needs(Control.CHORE)
                 && workload instanceof Register
+                && staleReadsCheck(claim).isEmpty()
                 && known != null
                 && Explorable.of(known).hasRisingRevisions()) {
             checks.add("rising revisions");
@@ -362,6 +370,21 @@ public record RunSpec(
         }
         checks.addAll(userChecks());
         return checks;
+    }
+
+    private List<String> workloadChecks(String claim) {
+        return Optional.of(claim)
+                .filter(level -> !level.isEmpty())
+                .or(() -> KnownSystems.named(system).flatMap(it -> it.claims().of(workload.name())))
+                .or(() -> SimulatedSystems.named(system).flatMap(it -> it.level(workload.name())))
+                .map(workload::checks)
+                .orElseGet(workload::checks);
+    }
+
+    Optional<String> staleReadsCheck(String claim) {
+        return Claims.readsMayLag(workload.name())
+                ? workloadChecks(claim).stream().filter(StaleReadsCheck::isName).findFirst()
+                : Optional.empty();
     }
 
     /// How long a client waits for an operation. A test command has a limit of its own, and a moment to be killed in.

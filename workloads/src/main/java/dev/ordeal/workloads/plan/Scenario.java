@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.simulated.Conditions;
+import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.workloads.workload.KeyLifetime;
 import dev.ordeal.workloads.workload.OperationMix;
 import java.nio.file.Path;
@@ -124,9 +125,23 @@ public record Scenario(
 
     /// The checks that judge a run of this scenario.
     public List<String> checks() {
-        return spec.checks().stream()
+        return spec.checks(rules.claim()).stream()
                 .filter(check -> !rules.ignoredChecks().contains(check) && applies(check))
                 .toList();
+    }
+
+    /// The name of the check for reads that may lag, also if it is ignored; empty if they must not.
+    public Optional<String> staleReadsCheck() {
+        return spec.staleReadsCheck(rules.claim());
+    }
+
+    /// Whether the final reads ask every node, until each key has settled. Nodes that record their logs are compared
+    /// by those.
+    public boolean settlesFinalReads() {
+        return staleReadsCheck().isPresent()
+                || (Claims.readsMayLag(spec.workload().name())
+                        && !rules.predates(9)
+                        && !spec.nodesRecordElections());
     }
 
     /// The serial check needs its episodes. These send single steps of flows, which the other checks of operations would misread.
@@ -187,8 +202,8 @@ public record Scenario(
         return withRules(rules.withDateOf(spec));
     }
 
-    /// The same scenario with keys that retire, if it is longer and has more operations than a default run. The user's own checks may rely
-    /// on the names of the keys, so these keep them.
+    /// The same scenario with keys that retire, if it is longer and has more operations than a default run, or if
+    /// its reads may lag. The user's own checks may rely on the names of the keys, so these keep them.
     public Scenario retiringKeysIfLong() {
         double defaultOperations =
                 (double) RunDefaults.RATE
@@ -200,7 +215,8 @@ public record Scenario(
                         && plan.arrivals().size() > defaultOperations;
         boolean mayRetire =
                 KeyLifetime.of(spec.workload()).isPresent() && spec.userChecks().isEmpty();
-        return isLong && mayRetire ? withRules(rules.retiringKeys()) : this;
+        return withRules(
+                isLong && mayRetire ? rules.retiringKeys() : rules.retiringKeysIfReadsLag(spec));
     }
 
     /// The same scenario with these checks ignored, too.
@@ -210,7 +226,8 @@ public record Scenario(
 
     /// The same scenario, judged by this check alone.
     public Scenario checkingOnly(String check) {
-        return ignoring(spec.checks().stream().filter(other -> !other.equals(check)).toList());
+        return ignoring(
+                spec.checks(rules.claim()).stream().filter(other -> !other.equals(check)).toList());
     }
 
     public Scenario on(RunSpec.ClusterKind kind) {

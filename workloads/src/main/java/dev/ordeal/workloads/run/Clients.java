@@ -82,11 +82,18 @@ final class Clients implements AutoCloseable {
     private @Nullable Duration longTimeout;
 
     Clients(RunSpec spec, Cluster cluster, Recorder recorder) {
-        this(spec, cluster, recorder, List.of(), 0);
+        this(spec, cluster, recorder, List.of(), 0, /* reachesEveryNode= */ false);
     }
 
     /// @param spares how many of the specified clients are [spare][dev.ordeal.workloads.plan.SpareClients]
-    Clients(RunSpec spec, Cluster cluster, Recorder recorder, List<Episode> episodes, int spares) {
+    /// @param reachesEveryNode whether nodes without a client of the load get one for the final reads
+    Clients(
+            RunSpec spec,
+            Cluster cluster,
+            Recorder recorder,
+            List<Episode> episodes,
+            int spares,
+            boolean reachesEveryNode) {
         this.spec = spec;
         this.scheduler = cluster.scheduler();
         this.recorder = recorder;
@@ -121,7 +128,7 @@ final class Clients implements AutoCloseable {
                         .flatMap(episode -> episode.requests().stream())
                         .mapToInt(request -> request.client() + 1)
                         .max()
-                        .orElse(0);
+                        .orElse(reachesEveryNode ? 1 : 0);
         if (spec.versionComparison().isPresent()) {
             rows = Math.max(rows, firstSpareClient() + nodes.size());
         }

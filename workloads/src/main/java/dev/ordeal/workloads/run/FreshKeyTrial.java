@@ -10,6 +10,7 @@ import dev.ordeal.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /// Tests before the load that a fresh key works: it is empty, it keeps a change, and that change does not show on another key.
@@ -30,13 +31,17 @@ final class FreshKeyTrial {
     private final Recorder recorder;
     private final Polling polling;
     private final long patienceNanos;
+    private final long lagNanos;
     private final String fresh;
     private final String other;
 
     /// Whether the trial has changed the first key of the load, which must then be opened again.
     private boolean hasChangedFirstKey;
 
-    FreshKeyTrial(RunSpec spec, Clients clients, Recorder recorder, Polling polling) {
+    /// @param lagNanos how long a change may take to show
+    FreshKeyTrial(
+            RunSpec spec, Clients clients, Recorder recorder, Polling polling, long lagNanos) {
+        this.lagNanos = lagNanos;
         this.workload = spec.workload();
         this.clients = clients;
         this.recorder = recorder;
@@ -74,10 +79,29 @@ final class FreshKeyTrial {
 
     private CompletableFuture<Boolean> keepsChange(Result before) {
         return send(List.of(read(other), workload.change(fresh, VALUE), read(other), read(fresh)))
-                .thenApply(seen -> {
+                .thenCompose(seen -> {
                     boolean isShared = !seen.isEmpty() && !seen.get(0).equals(seen.get(2));
                     hasChangedFirstKey = isShared && hasOpening();
-                    return !seen.isEmpty() && !isShared && !seen.getLast().equals(before);
+                    if (seen.isEmpty() || isShared) {
+                        return completedFuture(false);
+                    }
+                    return lagNanos == 0
+                            ? completedFuture(!seen.getLast().equals(before))
+                            : showsLater(before, seen.getFirst(), polling.patience(lagNanos));
+                });
+    }
+
+    /// Reads until the change shows on its key, and tests that the other key is then still as it was.
+    private CompletableFuture<Boolean> showsLater(
+            Result before, Result ofOther, LongPredicate isOver) {
+        return send(List.of(read(fresh), read(other)))
+                .thenCompose(seen -> {
+                    if (seen.isEmpty() || isOver.test(polling.scheduler().nanos())) {
+                        return completedFuture(false);
+                    }
+                    return seen.getFirst().equals(before)
+                            ? showsLater(before, ofOther, isOver)
+                            : completedFuture(seen.getLast().equals(ofOther));
                 });
     }
 

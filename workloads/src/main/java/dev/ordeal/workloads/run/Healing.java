@@ -59,6 +59,9 @@ final class Healing {
     /// Null: no check of the user reads or waits within the run.
     private final @Nullable FinalRounds finalRounds;
 
+    /// Null unless the final reads [wait for each key to settle][Scenario#settlesFinalReads].
+    private final @Nullable SettlingReads settlingReads;
+
     /// Null until the faults are healed, and for workloads without the check `progress of operations`.
     private @Nullable ProgressProbes probes;
 
@@ -87,6 +90,10 @@ final class Healing {
         this.versions = versions;
         this.healingNanos = readiness.healingNanos();
         this.settle = Patience.settle(spec, scenario.rules());
+        this.settlingReads =
+                scenario.settlesFinalReads()
+                        ? new SettlingReads(scenario, cluster, clients, recorder, healingNanos)
+                        : null;
         boolean checksRead = checkPrograms != null || !spec.finalChecks().declared().isEmpty();
         this.finalRounds =
                 checksRead && !scenario.endsWithLoad()
@@ -166,6 +173,9 @@ final class Healing {
 
     private CompletableFuture<Void> finalPhase() {
         recorder.enter(RunPhase.FINAL);
+        if (settlingReads != null) {
+            return keys.readAll(readsOfKeysInUse(), settlingReads);
+        }
         long began = scheduler.nanos();
         TemplateLoad templates = readiness.templates();
         BooleanSupplier reads = templates == null ? finalReads()::advance : templates::advanceLast;
@@ -197,11 +207,15 @@ final class Healing {
         return nodes;
     }
 
-    /// Every key is read several times, each time through another client, or through every node that has a client.
-    private UntilAnswered finalReads() {
+    private Collection<Operation> readsOfKeysInUse() {
         Set<Operation> planned = new LinkedHashSet<>(scenario.plan().finalReads());
         planned.addAll(moreReads);
-        Collection<Operation> reads = keys.finalReads(planned);
+        return keys.finalReads(planned);
+    }
+
+    /// Every key is read several times, each time through another client, or through every node that has a client.
+    private UntilAnswered finalReads() {
+        Collection<Operation> reads = readsOfKeysInUse();
         List<NodeId> nodes = nodesToRead();
         UntilAnswered all = new UntilAnswered(workload, clients);
         int rounds =

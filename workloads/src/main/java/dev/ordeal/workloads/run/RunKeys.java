@@ -24,6 +24,9 @@ final class RunKeys {
     /// The first final reads of a plan are those of the keys with which the run tests that the cluster answers.
     private static final int KEYS_OF_DEMANDS = 20;
 
+    /// How long the trial of a fresh key waits for its change to show, if reads may lag.
+    private static final long LAG_NANOS = 10_000_000_000L;
+
     private final Scenario scenario;
     private final RunSpec spec;
     private final Cluster cluster;
@@ -52,11 +55,17 @@ final class RunKeys {
 
     /// Call it when the cluster has given its first answers.
     CompletableFuture<Void> prepare() {
-        KeyLifetime lifetime = KeyLifetime.of(spec.workload()).orElse(null);
+        boolean readsLag = scenario.staleReadsCheck().isPresent();
+        long operations = scenario.plan().arrivals().size();
+        KeyLifetime lifetime =
+                KeyLifetime.of(spec.workload())
+                        .map(usual -> readsLag ? usual.withLaggingReads(operations) : usual)
+                        .orElse(null);
         if (lifetime == null || !scenario.rules().retiresKeys()) {
             return completedFuture(null);
         }
-        FreshKeyTrial trial = new FreshKeyTrial(spec, clients, recorder, polling);
+        FreshKeyTrial trial =
+                new FreshKeyTrial(spec, clients, recorder, polling, readsLag ? LAG_NANOS : 0);
         return freshKeysWork(lifetime, trial)
                 .thenCompose(work -> {
                     if (work) {
@@ -95,6 +104,18 @@ final class RunKeys {
 
     private Stream<Operation> readsOf(List<String> keys) {
         return keys.stream().flatMap(key -> spec.workload().finalReads(key).stream());
+    }
+
+    /// Reads the keys in use and the retired ones together, and records how many of the latter were answered.
+    CompletableFuture<Void> readAll(Collection<Operation> inUse, SettlingReads reader) {
+        List<String> retired = rotation == null ? List.of() : rotation.retired();
+        return reader.run(Stream.concat(inUse.stream(), readsOf(retired)).distinct().toList())
+                .thenAccept(answered -> {
+                    if (rotation != null) {
+                        long count = retired.stream().filter(answered::contains).count();
+                        recorder.add(now -> AgedKeys.readBack(now, retired.size(), count));
+                    }
+                });
     }
 
     /// Reads each retired key, and records how far that came.

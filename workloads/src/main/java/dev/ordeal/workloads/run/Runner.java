@@ -141,7 +141,8 @@ public final class Runner {
                         cluster,
                         recorder,
                         plan.episodes(),
-                        spec.clients() - regularSpec.clients());
+                        spec.clients() - regularSpec.clients(),
+                        scenario.settlesFinalReads());
         this.recoveryWait = RecoveryWait.of(scenario, clients);
         this.episodes = new EpisodeRunner(spec, cluster, clients, recorder, loadOver);
         this.readiness = new Readiness(scenario, cluster, clients, recorder);

@@ -15,6 +15,9 @@ public record KeyLifetime(
         int operations, int longOperations, Set<String> blunting, int unknownOutcomes) {
     static final int UNLIMITED = Integer.MAX_VALUE;
 
+    private static final int KEYS_WITH_LAG = 1_000;
+    private static final int MIN_OPERATIONS = 5;
+
     /// For data that each read returns whole.
     static final KeyLifetime OF_COLLECTION = new KeyLifetime(150, 750);
 
@@ -24,6 +27,13 @@ public record KeyLifetime(
     /// For a check that unknown outcomes do not weaken.
     KeyLifetime(int operations, int longOperations) {
         this(operations, longOperations, Set.of(), UNLIMITED);
+    }
+
+    /// The lifetime in a run with so many operations whose reads may lag. Such reads cannot show that a write was lost;
+    /// the final reads can, but only for the last write of a key. So the run uses many keys, each for a few writes.
+    public KeyLifetime withLaggingReads(long operationsOfRun) {
+        int few = Math.clamp(operationsOfRun / KEYS_WITH_LAG, MIN_OPERATIONS, operations);
+        return new KeyLifetime(few, longOperations, blunting, unknownOutcomes);
     }
 
     /// Empty if the workload keeps its keys.

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.system.Claims;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,13 @@ public record KeyValue() implements OwnWorkload {
                 "kv",
                 "a key-value store: read, write, compare-and-set, delete, increment and append",
                 checks);
+    }
+
+    @Override
+    public List<String> checks(String level) {
+        return level.equals(Claims.STALE_READS)
+                ? List.of("stale-reads kv-lists", "commit", "election", "progress")
+                : checks();
     }
 
     /// Deletes and increments have no unique value, so an unknown one fits in many places.

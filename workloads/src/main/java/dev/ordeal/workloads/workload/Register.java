@@ -2,6 +2,7 @@ package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.system.Claims;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -16,6 +17,13 @@ public record Register() implements OwnWorkload {
                 "register",
                 "independent registers: read, write and compare-and-set of unique values",
                 checks);
+    }
+
+    @Override
+    public List<String> checks(String level) {
+        return level.equals(Claims.STALE_READS)
+                ? List.of("stale-reads register", "commit", "election", "progress")
+                : checks();
     }
 
     /// A retired register leaves old data behind. None lives for ever, because a refused compare-and-set can send its

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Registers on three nodes that share one map, as a cluster that accepts every fault. A node is silent while a fault
 /// hits it. Its optional bug is that the node which a fault has hit finds no values for two seconds afterwards.
@@ -55,6 +56,10 @@ final class ToyStore implements Cluster {
 
     boolean bypassesLinks;
 
+    /// The nodes whose reads return the state of so many nanoseconds ago.
+    final Map<NodeId, Long> lags = new HashMap<>();
+
+    private final Map<String, TreeMap<Long, String>> pastValues = new HashMap<>();
     private final Scheduler time;
     private final SplittableRandom random;
     private final Map<String, String> values = new HashMap<>();
@@ -96,14 +101,25 @@ final class ToyStore implements Cluster {
         String key = operation.requiredKey();
         if (operation.reads()) {
             boolean isStale = hasBug && time.nanos() < staleUntil.getOrDefault(node, 0L);
-            return Completion.saw(isStale ? null : values.get(key), Completion.NO_VERSION);
+            return Completion.saw(isStale ? null : valueAt(node, key), Completion.NO_VERSION);
         }
         boolean isCas = operation.f().equals(Operation.CAS);
         if (isCas && !Objects.equals(values.get(key), operation.expected())) {
             return new Completion.Refused(Completion.NO_VERSION);
         }
         values.put(key, isCas ? operation.replacement() : operation.text());
+        pastValues
+                .computeIfAbsent(key, first -> new TreeMap<>())
+                .put(time.nanos(), values.get(key));
         return Completion.done(Completion.NO_VERSION);
+    }
+
+    private @Nullable String valueAt(NodeId node, String key) {
+        Map.Entry<Long, String> past =
+                pastValues
+                        .getOrDefault(key, new TreeMap<>())
+                        .floorEntry(time.nanos() - lags.getOrDefault(node, 0L));
+        return past == null ? null : past.getValue();
     }
 
     private List<NodeId> victims(Injection injection) {

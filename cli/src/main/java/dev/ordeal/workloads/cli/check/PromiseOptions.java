@@ -2,6 +2,7 @@ package dev.ordeal.workloads.cli.check;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.ordeal.checker.StaleReadsCheck;
 import dev.ordeal.checker.Start;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
@@ -27,6 +28,7 @@ final class PromiseOptions {
             List.of(
                     LINEARIZABLE,
                     SEQUENTIAL,
+                    StaleReadsCheck.LEVEL,
                     "read-your-writes",
                     "monotonic-reads",
                     "monotonic-writes",
@@ -58,7 +60,7 @@ final class PromiseOptions {
             completionCandidates = Levels.class,
             converter = OurName.class,
             description =
-                    "The consistency level to check: ${COMPLETION-CANDIDATES}. The first two are for any single object, the next four for registers, the others for transactions. For a bank, snapshot-isolation checks only the total. Default: linearizable; for transactions, strict-serializable.")
+                    "The consistency level to check: ${COMPLETION-CANDIDATES}. The first two are for any single object, the next five for registers, the others for transactions. For a bank, snapshot-isolation checks only the total. Default: linearizable; for transactions, strict-serializable.")
     private @Nullable String consistency;
 
     @Option(
@@ -161,6 +163,14 @@ final class PromiseOptions {
     private String ofOneObject(String name) {
         String level = consistency == null ? LINEARIZABLE : consistency;
         if (level.equals(LINEARIZABLE) || level.equals(SEQUENTIAL)) {
+            return level + " " + started(name);
+        }
+        if (level.equals(StaleReadsCheck.LEVEL)) {
+            WrongArgument.when(
+                    !StaleReadsCheck.MODELS.contains(name),
+                    "--consistency %s is for --model %s",
+                    level,
+                    String.join(", ", StaleReadsCheck.MODELS));
             return level + " " + started(name);
         }
         if (!WITH_SESSIONS.contains(name) || initial != null) {

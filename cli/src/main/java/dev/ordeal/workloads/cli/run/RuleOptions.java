@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.cli.run;
 
+import dev.ordeal.nemesis.system.Claims;
+import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.IgnoreOption;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.plan.RunRules;
@@ -28,6 +30,13 @@ final class RuleOptions {
                     "Do not report a node's exit or logged failure if its log line or exit status contains TEXT, such as \"exit code 3\". Write /TEXT/ for a regular expression. Repeatable.")
     private List<String> allowed = List.of();
 
+    @Option(
+            names = "--claim",
+            paramLabel = "LEVEL",
+            description =
+                    "For register and kv: check linearizable or stale-reads, whatever the system claims.")
+    private @Nullable String claim;
+
     @Mixin private IgnoreOption ignore;
 
     /// @throws WrongArgument if an option is wrong
@@ -37,8 +46,18 @@ final class RuleOptions {
 
     /// @throws WrongArgument if an option is wrong
     RunRules addTo(RunRules stored, RunSpec spec) {
+        RunRules claimed = stored;
+        if (claim != null) {
+            new Choices(() -> List.of(Claims.LINEARIZABLE, Claims.STALE_READS))
+                    .requireFor("--claim", claim);
+            WrongArgument.when(
+                    !Claims.readsMayLag(spec.workload().name()),
+                    "--claim is for the workloads register and kv, not for %s",
+                    spec.workload().name());
+            claimed = stored.claiming(claim);
+        }
         RunRules rules =
-                stored.ignoring(ignore.checks(spec.checks()))
+                claimed.ignoring(ignore.checks(spec.checks(claimed.claim())))
                         .withStartTimeout(
                                 Objects.requireNonNullElse(startTimeout, stored.startTimeout()));
         try {

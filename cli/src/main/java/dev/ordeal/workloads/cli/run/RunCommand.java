@@ -355,11 +355,12 @@ public final class RunCommand extends OrdealCommand {
         if (!commandLine().getParseResult().hasMatchedOption("--clients")) {
             scenario = SpareClients.addedTo(scenario);
         }
+        scenario = record.rules.addTo(scenario);
         if (!fixedKeys) {
             scenario = scenario.retiringKeysIfLong();
         }
         scenario = Goals.requesting(faults, scenario);
-        return record.rules.addTo(disk.applyTo(scenario.withDisk(DiskKind.drawn(spec.seed()))));
+        return disk.applyTo(scenario.withDisk(DiskKind.drawn(spec.seed())));
     }
 
     public boolean leavesRateOpen() {

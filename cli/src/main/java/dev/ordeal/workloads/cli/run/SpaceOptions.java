@@ -171,6 +171,7 @@ final class SpaceOptions {
                     new Space(
                             base,
                             rules.addTo(finding == null ? RunRules.DEFAULT : finding.rules(), base)
+                                    .retiringKeysIfReadsLag(base)
                                     .withDateOf(base),
                             fixed,
                             pace.isEmpty() ? null : RunCommand.faultPace(pace),
