@@ -448,6 +448,10 @@ public final class ReportedRun {
         if (logs != null) {
             notes.addAll(EncryptedLinks.notes(logs.directory()));
         }
+        // A system that records its own log is not one whose claim the user chooses.
+        if (facts != null && nodes.isEmpty()) {
+            ClaimAdvice.of(facts.workload(), history, judgement).ifPresent(notes::add);
+        }
         boolean early = true;
         for (NemesisEvent event : history.nemesis()) {
             if (event instanceof NemesisEvent.PhaseEntered entered) {
