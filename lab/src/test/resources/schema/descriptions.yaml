@@ -22,7 +22,15 @@ operations:
     sql: "update t set v = {value} where v = {expected}"
     if_absent: {http: POST /t}
 ---
-compose: {file: compose.yaml, nodes: [api]}
+ports: {client: 8000}
+start: [server]
+leader: {url: "http://{ip}:{client}/status", result: /leader}
+bootstrap: {args: [--new], every_start: true, http: POST /init, steps: [{http: POST /open}]}
+join: {http: POST /learners, steps: [{http: POST /voters}]}
+client: [client]
+claims: {register: linearizable}
+---
+compose: {file: compose.yaml, nodes: [api], client_ports: {api: 8001}}
 ports: {client: 8000}
 tests: {load: [pytest], unknown: 75, parallel: 2, rate: 2}
 ---

@@ -2,6 +2,7 @@ package dev.ordeal.systems.compose;
 
 import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.systems.image.ImageSource;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -147,6 +149,15 @@ public final class ComposeService {
 
     public Map<String, String> environment() {
         return Collections.unmodifiableMap(environment);
+    }
+
+    /// The port in the container that has this number on the engine's host.
+    public Optional<Integer> portPublishedAt(int hostPort) {
+        InetAddress host = InetAddress.getLoopbackAddress();
+        return PublishedPorts.read(keys.get("ports"), host).entrySet().stream()
+                .filter(port -> port.getKey().getPort() == hostPort)
+                .map(Map.Entry::getValue)
+                .findFirst();
     }
 
     private int count() {

@@ -52,17 +52,27 @@ record Hop(HttpSession.Request request, OwnServices.Server server) {
         if (!next.server.isSameService()) {
             moved = moved.with("Authorization", null).with("Cookie", null);
         }
+        // Many stores answer 301 or 302 where they mean 307. A GET would look like an acknowledged
+        // write.
+        boolean isForwarded =
+                services.areReplicas()
+                        && !next.server.address().equals(server.address())
+                        && withoutQuery(moved).equals(withoutQuery(request));
         boolean becomesGet =
                 response.status() == 303
                         ? !moved.method().equals("HEAD")
                         : response.status() < 303 && moved.method().equals("POST");
         return next.with(
-                becomesGet
+                becomesGet && !isForwarded
                         ? new HttpSession.Request(
                                         "GET", moved.path(), moved.headers(), Payload.NONE)
                                 .with(RequestBody.CONTENT_TYPE, null)
                                 .with("Content-Encoding", null)
                         : moved);
+    }
+
+    private static String withoutQuery(HttpSession.Request request) {
+        return request.path().split("\\?", 2)[0];
     }
 
     /// A proxy may add its port to the `Host` that it got, or drop it.

@@ -263,7 +263,7 @@ public record HttpCall(
         }
     }
 
-    static String quoted(int status, String body) {
+    public static String quoted(int status, String body) {
         String text = ("HTTP " + status + " " + body).replaceAll("\\s+", " ").strip();
         return text.length() > MOST_QUOTED ? text.substring(0, MOST_QUOTED) + "…" : text;
     }

@@ -18,4 +18,9 @@ public interface OwnServices {
     ///
     /// @throws IOException if it has one, and its address is not known
     Optional<Server> at(String host, int port) throws IOException;
+
+    /// Whether the nodes that clients call are replicas, which redirect a request to their leader.
+    default boolean areReplicas() {
+        return false;
+    }
 }

@@ -90,7 +90,7 @@ public record Statuses(List<Rule> rules) {
                 .anyMatch(rule -> rule.meaning != Meaning.FAIL && rule.hasSameResponses(other));
     }
 
-    Optional<Meaning> of(HttpSession.Response response) {
+    public Optional<Meaning> of(HttpSession.Response response) {
         return mostSpecific(rules.stream().filter(rule -> rule.matches(response)).toList());
     }
 

@@ -1,6 +1,8 @@
 package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.system.DescriptionFiles;
+import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.nemesis.system.TestedSystem.Port;
 import dev.ordeal.systems.compose.ProjectFiles;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -17,6 +19,7 @@ import java.util.Optional;
 /// @param share what the project may share with the user's machine when it runs on the engine
 /// @param writable by service, further directories on its disk in virtual time
 /// @param dataFiles by service, patterns for the files that may be damaged
+/// @param clientPorts by service, the client port where it differs from that under `ports`
 record ComposeSection(
         Section keys,
         List<Path> files,
@@ -25,7 +28,8 @@ record ComposeSection(
         List<String> without,
         List<String> share,
         Map<String, List<String>> writable,
-        Map<String, List<String>> dataFiles) {
+        Map<String, List<String>> dataFiles,
+        Map<String, Integer> clientPorts) {
     static ComposeSection read(Section description, Path here) {
         Section compose = description.section("compose").orElseThrow();
         List<Path> files =
@@ -78,9 +82,15 @@ record ComposeSection(
                                         + path
                                         + "\""));
         Map<String, List<String>> dataFiles = dataFiles(compose);
+        Map<String, Integer> clientPorts =
+                compose.map("client_ports", (map, name) -> map.number(name, 1, 65_535).orElse(1));
+        if (!nodes.containsAll(clientPorts.keySet())) {
+            compose.problem(
+                    "client_ports", "compose.client_ports can only name the services " + nodes);
+        }
         compose.nothingElse();
         return new ComposeSection(
-                compose, files, nodes, images, without, share, writable, dataFiles);
+                compose, files, nodes, images, without, share, writable, dataFiles, clientPorts);
     }
 
     private static Map<String, List<String>> dataFiles(Section compose) {
@@ -103,5 +113,17 @@ record ComposeSection(
 
     List<String> dataFilesOf(String service) {
         return dataFiles.getOrDefault(service, List.of());
+    }
+
+    /// The ports of the description, for one of the services that clients call.
+    List<Port> portsOf(String service, List<Port> described) {
+        return described.stream()
+                .map(port ->
+                        port.name().equals(TestedSystem.CLIENT)
+                                ? new Port(
+                                        port.name(),
+                                        clientPorts.getOrDefault(service, port.number()))
+                                : port)
+                .toList();
     }
 }

@@ -131,6 +131,10 @@ final class ComposedNodes extends ForeignNodes {
         return services.get(Integer.parseInt(node.name().substring(1)) - 1);
     }
 
+    List<Port> portsOf(NodeId node) {
+        return section.portsOf(service(node), ports);
+    }
+
     List<String> dataFiles(NodeId node) {
         return section.dataFilesOf(service(node));
     }
@@ -163,7 +167,7 @@ final class ComposedNodes extends ForeignNodes {
     @Override
     SortedMap<String, Address> addresses(NodeId node) throws IOException {
         SortedMap<String, Address> addresses = new TreeMap<>();
-        for (Port port : ports) {
+        for (Port port : portsOf(node)) {
             int published = published(node, port);
             if (published == 0 && port.name().equals(TestedSystem.CLIENT)) {
                 throw new IOException(

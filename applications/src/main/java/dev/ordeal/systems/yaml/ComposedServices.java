@@ -146,7 +146,7 @@ public final class ComposedServices {
         return new ServiceDescription(
                 service.name,
                 service.count,
-                isCalled ? ports : own,
+                isCalled ? section.portsOf(service.name, ports) : own,
                 node -> image.launch(node.id().name()),
                 isCalled ? ready : new Readiness.Started(),
                 file.awaitedBy(service).stream().map(other -> other.name).toList());

@@ -28,6 +28,11 @@ record DescribedServices(Description description, Placement node) implements Own
                 }
             }
         }
+        Optional<Server> advertised =
+                description.isForOldPlan ? Optional.empty() : advertisedAt(services, host, port);
+        if (advertised.isPresent()) {
+            return advertised;
+        }
         Service ownService = serviceOf(services, node.id());
         String ownName =
                 description.attached instanceof ComposedNodes containers
@@ -45,6 +50,54 @@ record DescribedServices(Description description, Placement node) implements Own
                     : Optional.empty();
         }
         return byName(services, host, port);
+    }
+
+    @Override
+    public boolean areReplicas() {
+        return !description.isForOldPlan
+                && (description.tellsLeader() || description.load.ownLoads.isEmpty());
+    }
+
+    /// Finds a node by the address that it was given for itself, which this machine may be unable to reach.
+    private Optional<Server> advertisedAt(Services services, String host, int port) {
+        for (var other : description.identities.inside().entrySet()) {
+            for (var named : other.getValue().entrySet()) {
+                if (named.getValue().port() == port && named.getValue().host().equals(host)) {
+                    return Optional.of(
+                            new Server(
+                                    node.address(other.getKey(), named.getKey()),
+                                    isSameService(services, other.getKey())));
+                }
+            }
+        }
+        return node.addresses().keySet().stream()
+                .filter(other -> areReplicas() && hasClientPortAt(other, services, host, port))
+                .findFirst()
+                .map(other -> new Server(node.address(other, TestedSystem.CLIENT), true));
+    }
+
+    /// Peers in a compose file redirect to one of the leader's host names, or to the port that it publishes.
+    private boolean hasClientPortAt(NodeId other, Services services, String host, int port) {
+        Optional<Integer> clientPort =
+                (description.attached instanceof ComposedNodes containers
+                                ? containers.portsOf(other)
+                                : serviceOf(services, other).ports())
+                        .stream()
+                                .filter(known -> known.name().equals(TestedSystem.CLIENT))
+                                .map(Port::number)
+                                .findFirst();
+        if (clientPort.isEmpty()) {
+            return false;
+        }
+        if (!LOOPBACK.contains(host)) {
+            return clientPort.get() == port && description.identities.aliases(other).contains(host);
+        }
+        Address reached = node.address(other, TestedSystem.CLIENT);
+        return (LOOPBACK.contains(reached.host()) && reached.port() == port)
+                || description
+                        .composeService(other)
+                        .flatMap(service -> service.portPublishedAt(port))
+                        .equals(clientPort);
     }
 
     /// The first node of a service stands for it.

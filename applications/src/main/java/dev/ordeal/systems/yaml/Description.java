@@ -4,15 +4,18 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.outside.OutsideServices;
 import dev.ordeal.nemesis.system.InvalidSystemException;
+import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.LinkRouting;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
+import dev.ordeal.systems.compose.ComposeService;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +52,17 @@ final class Description {
 
     /// The names of the services whose nodes are asked that.
     final List<String> led;
+
+    /// The log lines that name the leader; empty if nodes are asked instead.
+    final List<Pattern> leaderLines;
+
+    /// Null: the nodes form their cluster by themselves.
+    final @Nullable Formation formation;
+
+    final NodeIdentities identities = new NodeIdentities(this::hostNames);
+
+    /// Whether it runs a plan from before version 9, which followed fewer redirects and had no leader from the logs.
+    volatile boolean isForOldPlan;
 
     final OutsideServices outside;
     final LoadDescription load;
@@ -100,22 +114,27 @@ final class Description {
                         ? new ComposedServices(ComposeSection.read(all, here), all)
                         : null;
         List<ServiceDescription> described;
+        List<Pattern> typedLeaderLines;
         if (composed != null) {
             ServiceReader reader = new ServiceReader(all, all, "", commands);
             attached = null;
             HttpTarget.read(all).ifPresent(target -> target.requireAmong(composed.names()));
             described = composed.describe(reader.ports, reader.ready());
             links = LinkRouting.NONE;
-            leaders = reader.leaders().orElse(null);
+            leaders = reader.leaders(identities).orElse(null);
+            typedLeaderLines = reader.leaderLines();
             led = composed.called();
+            formation = null;
             chores = reader.chores();
         } else if (all.section("services").isPresent()) {
-            NamedServices named = new NamedServices(all, commands);
+            NamedServices named = new NamedServices(all, commands, identities);
             attached = null;
             described = named.all;
             links = LinkRouting.NONE;
             leaders = named.leaders;
+            typedLeaderLines = named.leaderLines;
             led = List.of(named.led);
+            formation = null;
             chores = named.chores;
         } else {
             ServiceReader reader = new ServiceReader(all, all, "", commands);
@@ -127,8 +146,11 @@ final class Description {
                     List.of(
                             new ServiceDescription(
                                     "", count, reader.ports, launch, reader.ready(), List.of()));
-            leaders = reader.leaders().orElse(null);
+            leaders = reader.leaders(identities).orElse(null);
+            typedLeaderLines = reader.leaderLines();
             led = List.of("");
+            formation =
+                    attached == null ? Formation.read(all, reader, commands).orElse(null) : null;
             chores = reader.chores();
         }
         database = DatabaseSection.read(all, described, attached, composed).orElse(null);
@@ -152,7 +174,58 @@ final class Description {
             }
         }
         promises = Promises.read(all, this::mayBeService);
+        leaderLines =
+                leaders != null || !typedLeaderLines.isEmpty()
+                        ? typedLeaderLines
+                        : promises.invariants().stream()
+                                .filter(invariant -> invariant.rule() == LogInvariant.Rule.LEADS)
+                                .map(LogInvariant::pattern)
+                                .toList();
+        checkFormation();
         all.nothingElse();
+    }
+
+    private void checkFormation() {
+        if (formation == null) {
+            Stream.of("bootstrap", "join")
+                    .forEach(key ->
+                            all.refuse(
+                                    key,
+                                    key
+                                            + " needs a top-level start: with compose, services or attach, form the cluster in an operation named setup"));
+        } else if (formation.needsLeader() && !tellsLeader()) {
+            all.problem(
+                    "join",
+                    "join.args must wait until the first node leads: add  leader: URL,  or  leader: {log: PATTERN}  with the line that a new leader logs");
+        } else if (formation.joinsInTurn() && links == LinkRouting.ADDRESSES) {
+            all.problem(
+                    "links",
+                    "links: proxy cannot be combined with join, because nodes pass their addresses on: leave it out");
+        }
+    }
+
+    boolean tellsLeader() {
+        return leaders != null || (!leaderLines.isEmpty() && (!isForOldPlan || formation != null));
+    }
+
+    /// The service of a node in the compose file; empty without such a file, or if only the engine can read it.
+    Optional<ComposeService> composeService(NodeId node) {
+        try {
+            if (attached instanceof ComposedNodes containers) {
+                return containers.readFile().named(containers.service(node));
+            }
+            return Optional.ofNullable(composed).map(project -> project.file.serviceOn(node));
+        } catch (InvalidSystemException onlyForTheEngine) {
+            return Optional.empty();
+        }
+    }
+
+    /// The replicas of a service share its names, so these identify none of them.
+    private List<String> hostNames(NodeId node) {
+        return composeService(node).filter(service -> service.count == 1).stream()
+                .flatMap(
+                        service -> Stream.concat(Stream.of(service.name), service.aliases.stream()))
+                .toList();
     }
 
     /// The ports of this machine at which the user's own copy of the compose project would listen; null without such a project.

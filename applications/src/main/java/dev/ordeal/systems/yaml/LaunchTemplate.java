@@ -11,8 +11,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The `start`, `environment` and `files` of a service, how it is stopped, and which of its files may be damaged.
+///
+/// @param argumentsAt the place in `start` for the arguments of `bootstrap` and `join`
 record LaunchTemplate(
         List<Template> start,
+        int argumentsAt,
         Map<String, Template> environment,
         Map<String, Template> files,
         GracefulStop stop,
@@ -20,7 +23,15 @@ record LaunchTemplate(
         implements Function<Placement, Launch> {
     @Override
     public Launch apply(Placement node) {
-        Launch launch = Launch.of(start.stream().map(word -> word.fill(node)).toList());
+        return withArguments(node, List.of());
+    }
+
+    Launch withArguments(Placement node, List<String> arguments) {
+        List<String> command =
+                new ArrayList<>(Template.command(start.subList(0, argumentsAt), node, node));
+        command.addAll(arguments);
+        command.addAll(Template.command(start.subList(argumentsAt, start.size()), node, node));
+        Launch launch = Launch.of(command);
         for (var variable : environment.entrySet()) {
             launch = launch.env(variable.getKey(), variable.getValue().fill(node));
         }
@@ -44,6 +55,7 @@ record LaunchTemplate(
         return Stream.of(start, environment.values(), files.values())
                 .flatMap(Collection::stream)
                 .map(Template::text)
-                .anyMatch(text -> text.contains("{peers:") || text.contains("{others:"));
+                .anyMatch(text ->
+                        Template.LISTS.stream().anyMatch(list -> text.contains("{" + list + ":")));
     }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the key `services`, and checks how they fit together.
@@ -30,6 +31,8 @@ final class NamedServices {
 
     private final Section file;
     private final UserCommands commands;
+    private final NodeIdentities identities;
+    final List<Pattern> leaderLines = new ArrayList<>();
     private final Map<String, Section> sections = new LinkedHashMap<>();
     final List<ServiceDescription> all = new ArrayList<>();
     final List<ServiceReader.Chore> chores = new ArrayList<>();
@@ -40,7 +43,8 @@ final class NamedServices {
     /// The service that has.
     String led = "";
 
-    NamedServices(Section file, UserCommands commands) {
+    NamedServices(Section file, UserCommands commands, NodeIdentities identities) {
+        this.identities = identities;
         this.file = file;
         this.commands = commands;
         OF_EACH.forEach(key ->
@@ -88,7 +92,8 @@ final class NamedServices {
                         reader.launch(reader.templates(file, "environment")),
                         reader.ready(),
                         service.optionalTexts("after").orElse(List.of())));
-        reader.leaders()
+        leaderLines.addAll(reader.leaderLines());
+        reader.leaders(identities)
                 .ifPresent(found -> {
                     if (leaders != null) {
                         service.problem(

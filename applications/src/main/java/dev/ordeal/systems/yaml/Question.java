@@ -65,7 +65,7 @@ record Question(boolean isUrl, List<Template> words, UserCommands commands, Stri
 
     private List<String> command(Placement node) {
         Placement seen = commands.seen(node);
-        return words.stream().map(word -> word.fill(seen)).toList();
+        return Template.command(words, seen, seen);
     }
 
     private Optional<String> request(String url, Duration timeout) throws IOException {

@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.system.TestedSystem.Port;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
@@ -69,8 +71,15 @@ final class ServiceReader {
 
     /// @param shared variables of all services
     LaunchTemplate launch(Map<String, Template> shared) {
+        List<String> words = new ArrayList<>(service.optionalTexts("start").orElse(List.of()));
+        int argumentsAt = words.size();
+        if ((service.has("bootstrap") || service.has("join"))
+                && words.contains(Formation.ARGUMENTS)) {
+            argumentsAt = words.indexOf(Formation.ARGUMENTS);
+            words.remove(argumentsAt);
+        }
         List<Template> start =
-                service.optionalTexts("start").orElse(List.of()).stream()
+                words.stream()
                         .map(word -> template(service, "start", beside(word), false))
                         .toList();
         Map<String, Template> environment = new LinkedHashMap<>(shared);
@@ -86,6 +95,7 @@ final class ServiceReader {
         }
         return new LaunchTemplate(
                 start,
+                argumentsAt,
                 environment,
                 files,
                 start.isEmpty() ? GracefulStop.DEFAULT : gracefulStop(),
@@ -151,11 +161,62 @@ final class ServiceReader {
     }
 
     /// Empty if nobody can be asked who leads. Only numbered nodes have `members`.
-    Optional<Leaders> leaders() {
-        Optional<Question> leader = question(service, "leader");
+    Optional<Leaders> leaders(NodeIdentities identities) {
         Leaders.Members members =
                 name.isEmpty() ? service.section("members").map(this::members).orElse(null) : null;
-        return leader.map(question -> new Leaders(question, members));
+        if (!service.isMap("leader")) {
+            return question(service, "leader")
+                    .map(question ->
+                            new Leaders(question, LeaderFormat.DEFAULT, members, identities));
+        }
+        Section leader = service.section("leader").orElseThrow();
+        Optional<Question> url = question(leader, "url");
+        Optional<Question> command = question(leader, "command");
+        LeaderFormat format =
+                new LeaderFormat(
+                        pointer(leader, "result"), pointer(leader, "term"), pointer(leader, "id"));
+        if (leader.optionalText("log").isPresent()) {
+            service.refuse(
+                    "members",
+                    "members needs a leader that can be asked: replace leader.log by a URL or command");
+            Stream.of("result", "term", "id")
+                    .forEach(key ->
+                            leader.refuse(key, "leader.log takes no JSON pointer: remove " + key));
+        }
+        leader.nothingElse();
+        if (Stream.of("url", "command", "log").filter(leader::has).count() != 1) {
+            service.problem("leader", "leader needs exactly one of url, command and log");
+        }
+        return url.or(() -> command)
+                .map(question -> new Leaders(question, format, members, identities));
+    }
+
+    /// The pattern of `leader.log`, if there is one.
+    List<Pattern> leaderLines() {
+        if (!service.isMap("leader")) {
+            return List.of();
+        }
+        Section leader = service.section("leader").orElseThrow();
+        try {
+            return leader
+                    .optionalText("log")
+                    .map(typed -> typed.replaceFirst("^/(.+)/$", "$1").replace("(?P<", "(?<"))
+                    .map(Pattern::compile)
+                    .stream()
+                    .toList();
+        } catch (PatternSyntaxException e) {
+            leader.problem("log", "leader.log is no regular expression: " + e.getDescription());
+            return List.of();
+        }
+    }
+
+    private static String pointer(Section section, String key) {
+        String typed = section.optionalText(key).orElse("");
+        if (!typed.isEmpty() && !typed.startsWith("/")) {
+            section.problem(
+                    key, "leader.%s must be a JSON pointer: write /%s".formatted(key, typed));
+        }
+        return typed;
     }
 
     /// A chore is asked for as a question is.
@@ -280,12 +341,11 @@ final class ServiceReader {
         return section.map(key, (map, entry) -> template(section, key, map.text(entry), false));
     }
 
-    private List<Template> command(
-            Section section, String key, List<String> words, boolean forLeader) {
+    List<Template> command(Section section, String key, List<String> words, boolean forLeader) {
         return words.stream().map(word -> template(section, key, word, forLeader)).toList();
     }
 
-    private Template template(Section section, String key, String text, boolean forLeader) {
+    Template template(Section section, String key, String text, boolean forLeader) {
         return Template.read(
                 section,
                 key,

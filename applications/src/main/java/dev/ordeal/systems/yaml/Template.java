@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A text with placeholders for values that differ between nodes.
 ///
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 /// | `{listen:PORT}` | the address on which the node listens, `HOST:NUMBER` |
 /// | `{address:PORT}` | the node's address for the others, `HOST:NUMBER` |
 /// | `{peers:FORMAT}`, `{others:FORMAT}` | the format for each node, or for each except this one, joined by commas |
+/// | `{each_peer:FORMAT}`, `{each_other:FORMAT}` | the same joined by spaces; as a whole word of a command, separate arguments |
 /// | `{folder}`, `{data}` | the node's folder, and its folder for data that must survive a restart |
 /// | `{here}` | the folder of the file |
 /// | `{java}` | the Java that runs Ordeal |
@@ -31,6 +33,9 @@ final class Template {
 
     /// Ports cannot be called like these.
     static final List<String> SIMPLE = List.of("id", "n", "ip", "folder", "data", "here", "java");
+
+    /// The placeholders that repeat a format for several nodes.
+    static final List<String> LISTS = List.of("peers", "others", "each_peer", "each_other");
 
     private final String text;
     private final Path here;
@@ -66,7 +71,7 @@ final class Template {
 
     private String checked(String typed) {
         String[] words = typed.split(":", 2);
-        if (words.length == 2 && List.of("peers", "others").contains(words[0])) {
+        if (words.length == 2 && LISTS.contains(words[0])) {
             return replace(words[1], this::checked);
         }
         boolean ofPort =
@@ -74,7 +79,7 @@ final class Template {
         if (!ofPort && !SIMPLE.contains(typed) && !ports.contains(typed)) {
             String simple = String.join("}, {", SIMPLE) + "}, {" + String.join("}, {", ports);
             throw new IllegalArgumentException(
-                    "there is no placeholder {%s}: choose from {%s}, {%s:PORT}, {peers:FORMAT}, {others:FORMAT}, where PORT is one of %s; a plain brace is written {{"
+                    "there is no placeholder {%s}: choose from {%s}, {%s:PORT}, {peers:FORMAT}, {others:FORMAT}, {each_peer:FORMAT}, {each_other:FORMAT}, where PORT is one of %s; a plain brace is written {{"
                             .formatted(typed, simple, String.join(":PORT}, {", ofPorts), ports));
         }
         return typed;
@@ -137,7 +142,7 @@ final class Template {
                         typed -> {
                             String[] words = typed.split(":", 2);
                             found.addAll(
-                                    words[0].equals("peers")
+                                    words.length == 2 && includesOwnNode(words[0])
                                             ? aboutTheNode(words[1])
                                             : List.of(typed));
                             return typed;
@@ -168,13 +173,45 @@ final class Template {
             case "listen:" -> listen(node, place, words[1]).toString();
             case "leader:" -> leader.address(words[1]).toString();
             case "address:" -> place.address(node, words[1]).toString();
-            case "peers:", "others:" ->
-                    place.members().stream()
-                            .filter(one -> words[0].equals("peers") || !one.equals(node))
+            case "peers:", "others:", "each_peer:", "each_other:" ->
+                    listed(words[0], node, place)
                             .map(one -> replace(words[1], it -> value(it, one, place, leader)))
-                            .collect(Collectors.joining(","));
+                            .collect(Collectors.joining(separator(words[0], words[1])));
             default -> Integer.toString(listen(node, place, typed).port());
         };
+    }
+
+    private static Stream<NodeId> listed(String list, NodeId node, Placement place) {
+        return place.members().stream().filter(one -> includesOwnNode(list) || !one.equals(node));
+    }
+
+    private static boolean includesOwnNode(String list) {
+        return list.equals("peers") || list.equals("each_peer");
+    }
+
+    private static String separator(String list, String format) {
+        if (!list.startsWith("each_")) {
+            return ",";
+        }
+        return format.endsWith("\n") ? "" : " ";
+    }
+
+    /// Fills the words of a command.
+    static List<String> command(List<Template> words, Placement place, Placement leader) {
+        return words.stream().flatMap(word -> word.arguments(place, leader)).toList();
+    }
+
+    /// The format is split before it is filled, because a path may contain spaces.
+    private Stream<String> arguments(Placement place, Placement leader) {
+        if (!text.matches("(?s)\\{each_(peer|other):.*") || end(text, 0) < text.length() - 1) {
+            return Stream.of(fill(place, leader));
+        }
+        String[] words = text.substring(1, text.length() - 1).split(":", 2);
+        return listed(words[0], place.id(), place)
+                .flatMap(one ->
+                        Stream.of(words[1].strip().split(" +"))
+                                .map(format ->
+                                        replace(format, it -> value(it, one, place, leader))));
     }
 
     private static String number(NodeId node, Placement place) {

@@ -27,22 +27,22 @@ public final class YamlSource implements SystemSource {
 
     static TestedSystem of(Description description) {
         ForeignNodes nodes = description.attached;
-        Leaders leaders = description.leaders;
+        boolean changesMembers = description.leaders != null && description.leaders.changeMembers();
         ComposedServices composed = description.composed;
         if (composed != null) {
-            return leaders == null
-                    ? new ImageSystem(description, composed)
-                    : new LedImages(description, composed);
+            return description.tellsLeader()
+                    ? new LedImages(description, composed)
+                    : new ImageSystem(description, composed);
         }
-        if (leaders == null) {
+        if (!description.tellsLeader()) {
             return nodes == null
                     ? new YamlSystem(description)
                     : new AttachedSystem(description, nodes);
         }
         if (nodes == null) {
-            return leaders.changeMembers() ? new Changing(description) : new Led(description);
+            return changesMembers ? new Changing(description) : new Led(description);
         }
-        return leaders.changeMembers()
+        return changesMembers
                 ? new ChangingAttached(description, nodes)
                 : new LedAttached(description, nodes);
     }

@@ -19,6 +19,7 @@ import dev.ordeal.nemesis.system.DataFiles;
 import dev.ordeal.nemesis.system.DescribedRequests;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.FormsCluster;
 import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.HttpStatuses;
 import dev.ordeal.nemesis.system.Launch;
@@ -28,6 +29,7 @@ import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.ReplaysOldPlans;
 import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.RunsCommands;
 import dev.ordeal.nemesis.system.Services;
@@ -45,6 +47,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,6 +57,7 @@ import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +73,8 @@ class YamlSystem extends DescribedSystem
                 Explorable,
                 CallsOutside,
                 RunPreferences,
+                FormsCluster,
+                ReplaysOldPlans,
                 AutoCloseable {
     private final Description description;
     private final Services usual;
@@ -127,15 +133,36 @@ class YamlSystem extends DescribedSystem
 
     @Override
     public Launch launch(Placement node) {
-        if (description.leaders != null) {
-            description.leaders.launched(node);
-        }
+        description.identities.launched(node);
         ServiceDescription service = service(node.id());
+        if (description.formation != null && service.launch() instanceof LaunchTemplate template) {
+            return description.commands.settings.addTo(
+                    description.formation.launch(template, node));
+        }
         Set<NodeId> awaited =
                 usual.nodes().stream()
                         .filter(other -> service.after().contains(usual.of(other).name()))
                         .collect(Collectors.toSet());
         return description.commands.settings.addTo(service.launch().apply(node).after(awaited));
+    }
+
+    @Override
+    public void afterFirstStart(Started cluster) throws InterruptedException {
+        if (description.formation != null) {
+            description.formation.advance(cluster, description.leaders);
+        }
+    }
+
+    @Override
+    public TestedSystem forPlanVersion(int version) {
+        if (version >= 9) {
+            return this;
+        }
+        description.isForOldPlan = true;
+        if (description.leaders != null) {
+            description.leaders.readAsForOldPlan();
+        }
+        return description.leaderLines.isEmpty() ? this : YamlSource.of(description);
     }
 
     private Stream<LaunchTemplate> templates() {
@@ -172,9 +199,14 @@ class YamlSystem extends DescribedSystem
 
     /// For [Leadership], which systems have whose description has `leader`.
     public NodeStatus status(Placement node, Duration timeout) throws IOException {
-        return description.led.contains(service(node.id()).name())
+        return description.leaders != null && description.led.contains(service(node.id()).name())
                 ? leaders().status(node, timeout)
                 : NodeStatus.of(node.id(), false, 0, 0);
+    }
+
+    /// For [Leadership] too.
+    public List<Pattern> leaderLines() {
+        return description.leaderLines;
     }
 
     /// For [Membership], which systems have whose description has `members`.
@@ -312,12 +344,18 @@ class YamlSystem extends DescribedSystem
 
     @Override
     public Map<String, Boolean> tolerates() {
-        return description.promises.tolerates();
+        Map<String, Boolean> tolerates = new LinkedHashMap<>(description.promises.tolerates());
+        if (description.formation != null) {
+            // After a crash halfway, only an operator knows whether to bootstrap or join again.
+            tolerates.putIfAbsent(FIRST_START, false);
+        }
+        return tolerates;
     }
 
     @Override
     public boolean takesMoreNodes() {
-        return templates().anyMatch(LaunchTemplate::tellsPeers);
+        return templates().anyMatch(LaunchTemplate::tellsPeers)
+                || (description.formation != null && description.formation.joinsInTurn());
     }
 
     @Override

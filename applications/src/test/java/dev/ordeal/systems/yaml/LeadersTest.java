@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.Membership.Change;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.ReplaysOldPlans;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,12 +36,23 @@ final class LeadersTest {
     @TempDir private Path folder;
 
     private Leaders leaders() {
+        return leaders(LeaderFormat.DEFAULT);
+    }
+
+    private static boolean leads(Leaders leaders, String answer) {
+        return leaders.read(answer, TemplateTest.placement(), 0).meaning()
+                == LeaderAnswer.Meaning.LEADS;
+    }
+
+    private Leaders leaders(LeaderFormat format) {
         return new Leaders(
                 new Question(
                         false,
                         List.of(),
                         new UserCommands(folder, new Settings(new TreeMap<>(), new TreeMap<>()))),
-                null);
+                format,
+                null,
+                new NodeIdentities(node -> List.of()));
     }
 
     /// n2 answers; its addresses are 10.0.0.2:8002 and 10.0.0.2:7002.
@@ -69,28 +82,90 @@ final class LeadersTest {
                 "{\"is_leader\": true}                 | true  | 0",
                 "{\"state\":\"Leader\",\"term\":\"4\"} | true  | 4",
                 "{\"role\": \"replica\"}               | false | 0",
+                "{\"leader\": 2} | true | 0",
+                "{\"leader\": 1} | false | 0",
+                "{\"leader\": 0} | false | 0",
+                "{\"leader\": 77} | false | 0",
+                "{\"leader\": \"node2\"} | true | 0",
+                "{\"leader\": \"a81f\"} | false | 0",
+                "{\"leader\": 8002} | true | 0",
+                "{\"leader\": \"10.0.0.2\"} | true | 0",
+                "{\"id\": 1, \"leader\": 2} | false | 0",
+                "{\"id\": 0, \"leader\": 0} | true | 0",
+                "{\"id\": \"a81f\", \"leader\": \"a81f\"} | true | 0",
+                "{\"leader_id\": \"n2\", \"current_term\": 3} | true | 3",
+                "{\"Ok\": {\"current_leader\": 2, \"current_term\": 5}} | true | 5",
+                "{\"leader\": {\"id\": \"\", \"address\": \"\"}} | false | 0",
+                "{\"leader\": \"n2\", \"state\": \"Candidate\"} | false | 0",
+                "{\"leader\": null, \"state\": \"StateLeader\"} | true | 0",
+                "{\"leader\": \"n1\", \"state\": 2} | false | 0",
+                "{\"leader\": \"n1\", \"state\": \"ok\"} | false | 0",
+                "{\"state\": \"StateFollower\"} | false | 0",
+                "{\"is_leader\": 1} | true | 0",
+                "NOT_LEADER | false | 0",
+                "the leader is somebody | false | 0",
             })
     void anAnswerSaysWhetherTheNodeLeads(String answer, boolean leads, long term) {
-        Placement n2 = TemplateTest.placement();
-        assertThat(leaders().read(answer, n2)).isEqualTo(NodeStatus.of(n2.id(), leads, term, 0));
+        assertThat(leads(leaders(), answer)).isEqualTo(leads);
+        assertThat(leaders().read(answer, TemplateTest.placement(), 0).term()).isEqualTo(term);
     }
 
     @Test
     void noTextMeansNobodyWhereLeadersNameThemselves() {
-        Placement n2 = TemplateTest.placement();
         Leaders leaders = leaders();
 
-        assertThat(leaders.read("false", n2).leads()).isFalse();
-        assertThat(leaders.read("", n2).leads()).isTrue();
-        assertThat(leaders.read("n2", n2).leads()).isTrue();
-        assertThat(leaders.read("\n", n2).leads()).isFalse();
+        assertThat(leads(leaders, "false")).isFalse();
+        assertThat(leads(leaders, "")).isTrue();
+        assertThat(leads(leaders, "n2")).isTrue();
+        assertThat(leads(leaders, "\n")).isFalse();
+    }
+
+    @Test
+    void pointersFindTheLeaderTheTermAndTheOwnId() {
+        Leaders leaders = leaders(new LeaderFormat("/raft/boss", "/epoch", "/header/member"));
+        String answer =
+                "{\"header\": {\"member\": \"c4f\"}, \"raft\": {\"boss\": \"%s\"}, \"epoch\": 9}";
+
+        assertThat(leads(leaders, answer.replace("%s", "e07b"))).isFalse();
+        assertThat(leaders.read(answer.replace("%s", "c4f"), TemplateTest.placement(), 0))
+                .isEqualTo(new LeaderAnswer(LeaderAnswer.Meaning.LEADS, 9));
+    }
+
+    @Test
+    void aValueThatNeverNamesANodeIsQuoted() {
+        Leaders leaders = leaders();
+        assertThat(leads(leaders, "{\"leader\": 77}")).isFalse();
+
+        assertThatExceptionOfType(ClusterException.class)
+                .isThrownBy(() ->
+                        leaders.read("{\"leader\": 77}", TemplateTest.placement(), WAIT.toNanos()))
+                .withMessageContaining("{\"leader\": 77}");
+    }
+
+    @Test
+    void oldPlansReadAnswersAsBefore() {
+        Leaders leaders = leaders();
+        leaders.readAsForOldPlan();
+
+        assertThat(leads(leaders, "{\"leader\": 1}")).isTrue();
+        assertThat(leads(leaders, "n1")).isFalse();
+    }
+
+    @Test
+    void theLineOfLeadsGivesTheLeaderExceptInOldPlans() throws IOException {
+        TestedSystem store = system("invariants: {one: {leads: 'won (.+)'}}\n");
+
+        assertThat(((Leadership) store).leaderLines())
+                .map(Pattern::pattern)
+                .containsExactly("won (.+)");
+        assertThat(((ReplaysOldPlans) store).forPlanVersion(8)).isNotInstanceOf(Leadership.class);
     }
 
     @Test
     void anAnswerAboutSomethingElseIsAMistakeOfTheAuthor() {
         assertThatExceptionOfType(ClusterException.class)
-                .isThrownBy(() -> leaders().read("{\"status\": \"up\"}", TemplateTest.placement()))
-                .withMessage(
+                .isThrownBy(() -> leads(leaders(), "{\"status\": \"up\"}"))
+                .withMessageStartingWith(
                         "n2 answered the leader query with {\"status\": \"up\"}: it must say who leads, such as {\"leader\": \"n2\"}");
     }
 

@@ -20,6 +20,7 @@ import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Downloaded;
+import dev.ordeal.nemesis.system.FormsCluster;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.HttpStatuses;
 import dev.ordeal.nemesis.system.Leadership;
@@ -43,7 +44,6 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -52,7 +52,6 @@ import org.jspecify.annotations.Nullable;
 /// A cluster of real nodes in real time, which a [NodeHost] runs. Changes happen one after the other on one thread; each question to a
 /// node has its own virtual thread.
 public final class LiveCluster implements Cluster {
-    private static final Duration STATUS_WAIT = Duration.ofMillis(300);
 
     /// A system that lost a node while it started answers within this time, or not at all.
     public static final Duration WITHOUT_A_NODE = Duration.ofSeconds(10);
@@ -79,6 +78,7 @@ public final class LiveCluster implements Cluster {
     private final Damage damage;
     private final FaultsInForce faults;
     private final NodeWatch watch;
+    private final StatusReader statuses;
     private final CompletableFuture<String> flood = new CompletableFuture<>();
     private volatile Optional<String> setupFailure = Optional.empty();
 
@@ -110,6 +110,7 @@ public final class LiveCluster implements Cluster {
                         why -> scheduler.after(0, () -> flood.complete(why)));
         this.containers = new Containers(spec, host);
         this.lives = new NodeLives(spec, host, watch, damage, disks, containers);
+        this.statuses = new StatusReader(spec, host, lives, watch);
         this.restarter = new Restarter(scheduler, workers, lives, this::report);
         DiskFaults diskFaults = new DiskFaults(workers, host, disks, damage, watch, lives);
         this.faults =
@@ -264,6 +265,10 @@ public final class LiveCluster implements Cluster {
             lives.awaitInterrupted();
             ready.addAll(next);
             left.removeAll(next);
+            if (spec.systemOf(next.getFirst()) instanceof FormsCluster system) {
+                system.afterFirstStart(
+                        new StartedNodes(List.copyOf(ready), host, lives, watch, statuses));
+            }
         }
     }
 
@@ -379,29 +384,11 @@ public final class LiveCluster implements Cluster {
 
     @Override
     public CompletableFuture<Map<NodeId, NodeStatus>> status() {
-        if (!(spec.system() instanceof Leadership leadership)) {
+        if (!tellsLeaders()) {
             return CompletableFuture.completedFuture(Map.of());
         }
         List<NodeId> asked = nodes();
-        return workers.ask(() -> {
-            Map<NodeId, NodeStatus> status = new ConcurrentSkipListMap<>();
-            Workers.forEach(
-                    asked,
-                    node -> {
-                        try {
-                            if (!spec.isAbsent(node)) {
-                                Leadership installed =
-                                        spec.systemOf(node) instanceof Leadership own
-                                                ? own
-                                                : leadership;
-                                status.put(node, installed.status(host.outside(node), STATUS_WAIT));
-                            }
-                        } catch (IOException e) {
-                            // It does not answer.
-                        }
-                    });
-            return status;
-        });
+        return workers.ask(() -> statuses.read(asked));
     }
 
     private boolean hasDisks() {

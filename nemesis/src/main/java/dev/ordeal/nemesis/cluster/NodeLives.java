@@ -111,6 +111,10 @@ final class NodeLives {
         return starting.keySet().stream().sorted().toList();
     }
 
+    boolean isRunning(NodeId node) {
+        return driven.get(node) == Life.RUNNING && !watch.hasEnded(node);
+    }
+
     boolean isDown(NodeId node) {
         return driven.get(node) == Life.DEAD;
     }

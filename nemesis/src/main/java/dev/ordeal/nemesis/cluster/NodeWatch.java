@@ -82,6 +82,7 @@ final class NodeWatch implements AutoCloseable {
     private final Consumer<NodeFailed> listener;
     final Assertions assertions;
     private final LogInvariants invariants;
+    final LoggedLeader leader;
     private final Map<NodeId, Watched> nodes = new ConcurrentHashMap<>();
     private final Consumer<String> onFlood;
     private final AssertionFiles ofClients;
@@ -109,6 +110,9 @@ final class NodeWatch implements AutoCloseable {
         this.listener = listener;
         this.assertions = new Assertions(rules);
         this.invariants = new LogInvariants(Explorable.of(spec.system()).invariants(), assertions);
+        this.leader =
+                new LoggedLeader(
+                        spec.system() instanceof Leadership led ? led.leaderLines() : List.of());
         this.onFlood = onFlood;
         this.ofClients =
                 new AssertionFiles(spec.directory(), assertions, reports(Services.CLIENTS));
@@ -262,6 +266,7 @@ final class NodeWatch implements AutoCloseable {
             life.clear();
             remarks.clear();
             excuses.remove(NOT_BEGUN);
+            leader.noteStart(node);
             asserted.readAndDelete();
             facts.countStart();
         }
@@ -442,6 +447,7 @@ final class NodeWatch implements AutoCloseable {
                 remarks.add(shown.substring(REMARK.length()));
             }
             assertions.logged(line, reports.matcher);
+            leader.read(node, pattern -> reports.matcher.find(pattern, line));
             invariants.read(node, line, reports.matcher).forEach(reports::broken);
             noteFailure(line, life.size() - 1);
         }

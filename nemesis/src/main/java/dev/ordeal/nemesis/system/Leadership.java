@@ -1,10 +1,20 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.checker.api.Internal;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
 
 /// A system whose nodes report the leader and their progress. Faults that aim at the leader need it.
 public interface Leadership {
     /// The status that the node reports. Unknown parts are 0 or empty.
     NodeStatus status(Placement node, Duration timeout) throws IOException;
+
+    /// The lines that a node logs when it becomes the leader. If there are any, the cluster finds the leader in the
+    /// logs, and never calls [#status]. The term is the group `term` or the only group, if the pattern has one.
+    @Internal
+    default List<Pattern> leaderLines() {
+        return List.of();
+    }
 }

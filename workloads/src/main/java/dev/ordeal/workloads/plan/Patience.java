@@ -47,7 +47,7 @@ public record Patience(Duration ofDeclared, Duration ofPrograms, Duration ofProg
                         : Duration.ZERO,
                 spec.workload()
                         .own()
-                        .filter(own -> spec.testsApplication())
+                        .filter(own -> spec.testsApplication(rules))
                         .map(own -> checks.mayWait() ? bound : own.settle())
                         .orElse(Duration.ZERO));
     }

@@ -25,6 +25,7 @@ import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.RepeatedRequests;
+import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -418,9 +419,32 @@ public record RunSpec(
     }
 
     /// Whether the system is an application: several services without a leader, or a single node with a load of its own.
+    /// Three or more services that all serve a built-in workload are the peers of a replicated system instead.
     public boolean testsApplication() {
         return !(KnownSystems.named(system).orElse(null) instanceof Leadership)
-                && (services().all().size() > 1 || (nodes == 1 && workload.own().isPresent()));
+                && hasShapeOfApplication();
+    }
+
+    /// The same for a stored plan. Before version 9, a leader in the logs did not count.
+    boolean testsApplication(RunRules rules) {
+        return (rules.predates(9) && findsLeaderInLogs())
+                ? hasShapeOfApplication()
+                : testsApplication();
+    }
+
+    private boolean hasShapeOfApplication() {
+        List<Service> services = services().all();
+        return workload.own().isPresent()
+                ? services.size() > 1 || nodes == 1
+                : services.size() > 1
+                        && services.stream().filter(Service::takesClients).count() < 3;
+    }
+
+    /// Whether the leader is known only from what the nodes log.
+    @Internal
+    public boolean findsLeaderInLogs() {
+        return KnownSystems.named(system).orElse(null) instanceof Leadership led
+                && !led.leaderLines().isEmpty();
     }
 
     public FinalChecks finalChecks() {

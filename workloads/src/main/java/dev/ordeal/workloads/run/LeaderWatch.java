@@ -2,10 +2,12 @@ package dev.ordeal.workloads.run;
 
 import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.RunThreads;
 import dev.ordeal.nemesis.system.NodeStatus;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Polls the nodes for the current leader, and records every change. If the nodes do not record their elections themselves, it also
 /// records when nobody leads.
@@ -35,7 +37,27 @@ final class LeaderWatch {
     }
 
     private void poll() {
-        RunThreads.supervise(cluster.scheduler(), cluster.leaders().thenAccept(this::saw));
+        RunThreads.supervise(
+                cluster.scheduler(),
+                cluster.leaders()
+                        .thenAccept(this::saw)
+                        .whenComplete((done, failure) -> endRunAt(failure)));
+    }
+
+    /// Answers that have never named a leader and cannot be read are a mistake in the description.
+    private void endRunAt(@Nullable Throwable failure) {
+        if (failure != null
+                && failure.getCause() instanceof ClusterException mistake
+                && last.isEmpty()
+                && !stopped) {
+            var unused =
+                    cluster.scheduler()
+                            .after(
+                                    0,
+                                    () -> {
+                                        throw mistake;
+                                    });
+        }
     }
 
     private void saw(List<NodeStatus> leaders) {

@@ -117,9 +117,9 @@ final class Readiness {
 
     /// Waits for a leader and for the first answers. Fails with a [RunException] if they do not come.
     CompletableFuture<Void> awaitFirstAnswers(LeaderWatch leaders) {
-        return polling.until(
-                        startPatience(),
-                        () -> !cluster.tellsLeaders() || leaders.last().isPresent())
+        // A program that buffers its log may lead long before the line appears.
+        boolean awaitsLeader = cluster.tellsLeaders() && !spec.findsLeaderInLogs();
+        return polling.until(startPatience(), () -> !awaitsLeader || leaders.last().isPresent())
                 .thenCompose(led ->
                         templates == null
                                 ? demand(startPatience(), 0, /* afterFaults= */ false)

@@ -18,6 +18,7 @@ import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.ReplaysOldPlans;
 import dev.ordeal.nemesis.system.SystemOption;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -98,7 +99,10 @@ public final class LiveClusters {
                         .flatMap(it -> it.onRealNodes(tuning, spec.seed(), spec.fsync(), bug))
                         .or(() -> Systems.named(spec.system()))
                         .orElseThrow();
-        return configured(system, spec);
+        TestedSystem configured = configured(system, spec);
+        return configured instanceof ReplaysOldPlans versioned
+                ? versioned.forPlanVersion(scenario.rules().plannedInVersion())
+                : configured;
     }
 
     private static NodeVersions versions(RunSpec spec, TestedSystem current) {
