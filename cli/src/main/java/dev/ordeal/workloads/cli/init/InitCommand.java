@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -32,14 +33,20 @@ import picocli.CommandLine.Parameters;
             "docs/README.md walks through the example, and docs/your-system.md explains ordeal.yaml."
         })
 public final class InitCommand extends OrdealCommand {
+    private static final String RAFT = "raft";
     private static final String SERVER_FLAGS =
             ", --id, \"{id}\", --client, \"{listen:client}\", --peer, \"{listen:peer}\",\n        --others, \"{others:{id}={address:peer}}\", --data, \"{data}\"";
 
     @Parameters(
+            index = "0",
             arity = "0..1",
             paramLabel = "DIR",
             description = "The directory for the files. Default: the current directory.")
     private Path folder = Path.of(".");
+
+    /// In `--example raft DIR`, the first parameter is the name of the example.
+    @Parameters(index = "1", arity = "0..1", hidden = true)
+    private @Nullable Path raftFolder;
 
     @Option(
             names = "--client",
@@ -51,7 +58,7 @@ public final class InitCommand extends OrdealCommand {
     @Option(
             names = "--example",
             description =
-                    "Also write a server to test: a small replicated store with a bug. It is in Java if the client is, otherwise in Python.")
+                    "Also write a server to test: a small replicated store with a bug. It is in Java if the client is, otherwise in Python. --example raft writes a Raft store in Go instead, into DIR or ./raft.")
     private boolean example;
 
     @Option(
@@ -63,6 +70,19 @@ public final class InitCommand extends OrdealCommand {
 
     @Override
     public Integer call() throws IOException {
+        boolean isRaft =
+                example
+                        && compose == null
+                        && folder.toString().equals(RAFT)
+                        && !commandLine().getParseResult().hasMatchedOption("--client");
+        if (isRaft) {
+            return writeRaftExample();
+        }
+        WrongArgument.when(
+                raftFolder != null,
+                "init takes one directory, not both %s and %s",
+                folder,
+                String.valueOf(raftFolder));
         if (compose != null) {
             return fromCompose(compose);
         }
@@ -99,6 +119,25 @@ public final class InitCommand extends OrdealCommand {
         return 0;
     }
 
+    private int writeRaftExample() throws IOException {
+        folder = Objects.requireNonNullElse(raftFolder, folder);
+        Map<Path, String> files = new LinkedHashMap<>();
+        for (String name : List.of("ordeal.yaml", "image/Dockerfile", "image/store.go")) {
+            files.put(folder.resolve(name), resource(RAFT + "/" + name));
+        }
+        write(files);
+        out().println(
+                        "run it: "
+                                + Program.command(
+                                        "run",
+                                        "register",
+                                        "--system",
+                                        folder.resolve("ordeal.yaml").normalize())
+                                + " --cluster docker --faults partition,kill:leader");
+        out().println("docs/your-raft.md walks through it");
+        return 0;
+    }
+
     private int fromCompose(Path file) throws IOException {
         WrongArgument.when(
                 example || commandLine().getParseResult().hasMatchedOption("--client"),
@@ -118,8 +157,9 @@ public final class InitCommand extends OrdealCommand {
         String exists =
                 "%s exists, and init never overwrites files: remove it, or name another directory";
         files.keySet().forEach(file -> WrongArgument.when(Files.exists(file), exists, file));
-        Files.createDirectories(folder);
+
         for (Map.Entry<Path, String> file : files.entrySet()) {
+            Files.createDirectories(file.getKey().toAbsolutePath().getParent());
             Files.writeString(file.getKey(), file.getValue());
             out().println("wrote " + file.getKey().normalize());
         }

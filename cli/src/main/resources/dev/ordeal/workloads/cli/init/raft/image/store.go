@@ -1,0 +1,226 @@
+// A key-value store on HashiCorp's Raft library. Followers redirect requests to the leader.
+//
+//	GET  /keys/KEY                  reads a value
+//	PUT  /keys/KEY[?was=OLD]        writes the body, if the key has the value OLD (empty: no value)
+//	POST /join?id=ID&peer=ADDRESS   adds a voter
+//	GET  /status                    names the leader
+package main
+
+import (
+	"encoding/json"
+	"flag"
+	"io"
+	"log"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+	raftboltdb "github.com/hashicorp/raft-boltdb"
+)
+
+var (
+	id         = flag.String("id", "", "the address to which other nodes redirect clients; also the node's Raft ID")
+	listen     = flag.String("listen", ":8000", "the address to listen on for clients")
+	peer       = flag.String("peer", "", "the address to listen on for other nodes, and to advertise to them")
+	data       = flag.String("data", "data", "the data directory")
+	bootstrap  = flag.Bool("bootstrap", false, "start a new cluster with this node as its only member")
+	localReads = flag.Bool("local-reads", false, "answer reads from the local state, which may lag")
+	earlyAck   = flag.Bool("early-ack", false, "a bug: acknowledge writes before they are committed")
+)
+
+const timeout = time.Second
+
+type command struct {
+	Op, Key, Value, Was string
+}
+
+type response struct {
+	status int
+	body   string
+}
+
+// machine is the replicated state. Applied numbers its writes without gaps, unlike the index of Raft's log.
+type machine struct {
+	lock    sync.Mutex
+	Applied uint64
+	Values  map[string]string
+}
+
+func (m *machine) Apply(entry *raft.Log) interface{} {
+	var c command
+	check(json.Unmarshal(entry.Data, &c))
+	if c.Op == "read" {
+		return m.read(c.Key)
+	}
+	m.lock.Lock()
+	defer m.lock.Unlock()
+	if c.Op == "cas" && m.Values[c.Key] != c.Was {
+		return response{http.StatusConflict, "the key has another value"}
+	}
+	m.Values[c.Key] = c.Value
+	m.Applied++
+	log.Printf("applied %d: %s=%s", m.Applied, c.Key, c.Value)
+	return response{http.StatusOK, ""}
+}
+
+func (m *machine) read(key string) response {
+	m.lock.Lock()
+	defer m.lock.Unlock()
+	if value, found := m.Values[key]; found {
+		return response{http.StatusOK, value}
+	}
+	return response{http.StatusNotFound, "no such key"}
+}
+
+func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
+	m.lock.Lock()
+	defer m.lock.Unlock()
+	state, err := json.Marshal(m)
+	return snapshot(state), err
+}
+
+func (m *machine) Restore(state io.ReadCloser) error {
+	m.lock.Lock()
+	defer m.lock.Unlock()
+	m.Values = map[string]string{}
+	return json.NewDecoder(state).Decode(m)
+}
+
+type snapshot []byte
+
+func (s snapshot) Persist(sink raft.SnapshotSink) error {
+	if _, err := sink.Write(s); err != nil {
+		sink.Cancel()
+		return err
+	}
+	return sink.Close()
+}
+
+func (s snapshot) Release() {}
+
+type server struct {
+	raft    *raft.Raft
+	machine *machine
+}
+
+func (s server) keys(w http.ResponseWriter, r *http.Request) response {
+	c := command{Op: "read", Key: strings.TrimPrefix(r.URL.Path, "/keys/")}
+	if r.Method == http.MethodPut {
+		value, err := io.ReadAll(r.Body)
+		if err != nil {
+			return response{http.StatusBadRequest, err.Error()}
+		}
+		c.Op, c.Value = "write", string(value)
+		if query := r.URL.Query(); query.Has("was") {
+			c.Op, c.Was = "cas", query.Get("was")
+		}
+	}
+	if c.Op == "read" && *localReads {
+		return s.machine.read(c.Key)
+	}
+	if s.raft.State() != raft.Leader {
+		return s.redirect(w, r)
+	}
+	entry, err := json.Marshal(c)
+	check(err)
+	commit := s.raft.Apply(entry, timeout)
+	if c.Op == "write" && *earlyAck {
+		return response{http.StatusOK, ""}
+	}
+	if err := commit.Error(); err != nil {
+		// Not 503, which promises that nothing happened: the next leader may still commit the entry.
+		return response{http.StatusInternalServerError, err.Error()}
+	}
+	return commit.Response().(response)
+}
+
+func (s server) redirect(w http.ResponseWriter, r *http.Request) response {
+	if members := s.raft.GetConfiguration(); members.Error() == nil {
+		for _, member := range members.Configuration().Servers {
+			if member.Address == s.raft.Leader() {
+				w.Header().Set("Location", "http://"+string(member.ID)+r.URL.RequestURI())
+				return response{http.StatusTemporaryRedirect, ""}
+			}
+		}
+	}
+	return response{http.StatusServiceUnavailable, "no leader"}
+}
+
+func (s server) join(w http.ResponseWriter, r *http.Request) response {
+	added := s.raft.AddVoter(raft.ServerID(r.FormValue("id")), raft.ServerAddress(r.FormValue("peer")), 0, timeout)
+	if err := added.Error(); err != nil {
+		return response{http.StatusInternalServerError, err.Error()}
+	}
+	return response{http.StatusOK, ""}
+}
+
+func (s server) status(w http.ResponseWriter, r *http.Request) response {
+	status, err := json.Marshal(map[string]string{"leader": string(s.raft.Leader()), "term": s.raft.Stats()["term"]})
+	check(err)
+	return response{http.StatusOK, string(status)}
+}
+
+func route(path string, handler func(http.ResponseWriter, *http.Request) response) {
+	http.HandleFunc(path, func(w http.ResponseWriter, r *http.Request) {
+		answer := handler(w, r)
+		w.WriteHeader(answer.status)
+		io.WriteString(w, answer.body)
+	})
+}
+
+func startRaft(state *machine) *raft.Raft {
+	snapshots, err := raft.NewFileSnapshotStore(*data, 2, os.Stderr)
+	check(err)
+	disk, err := raftboltdb.NewBoltStore(filepath.Join(*data, "raft.db"))
+	check(err)
+	// A new file survives a power failure only if its directory is synced, too.
+	directory, err := os.Open(*data)
+	check(err)
+	check(directory.Sync())
+	check(directory.Close())
+	transport, err := raft.NewTCPTransport(*peer, nil, 3, timeout, os.Stderr)
+	check(err)
+
+	config := raft.DefaultConfig()
+	config.LocalID = raft.ServerID(*id)
+	config.LogLevel = "INFO"
+	config.HeartbeatTimeout = timeout / 2
+	config.ElectionTimeout = timeout / 2
+	node, err := raft.NewRaft(config, state, disk, disk, snapshots, transport)
+	check(err)
+
+	// The library logs a new leader without its term. It calls this filter during the change of role.
+	node.RegisterObserver(raft.NewObserver(nil, false, func(event *raft.Observation) bool {
+		if role, isRole := event.Data.(raft.RaftState); isRole && role == raft.Leader {
+			term, err := disk.GetUint64([]byte("LastVoteTerm"))
+			check(err)
+			log.Printf("leads term %d", term)
+		}
+		return false
+	}))
+	if *bootstrap {
+		self := raft.Server{ID: config.LocalID, Address: transport.LocalAddr()}
+		check(node.BootstrapCluster(raft.Configuration{Servers: []raft.Server{self}}).Error())
+	}
+	return node
+}
+
+func check(err error) {
+	if err != nil {
+		log.Fatal(err)
+	}
+}
+
+func main() {
+	flag.Parse()
+	state := &machine{Values: map[string]string{}}
+	s := server{startRaft(state), state}
+	route("/keys/", s.keys)
+	route("/join", s.join)
+	route("/status", s.status)
+	check(http.ListenAndServe(*listen, nil))
+}
