@@ -46,15 +46,19 @@ final class KeyIndexTest {
                     entry("docker", "nodes.md#services"),
                     entry("http", "http-apis.md#common-settings"),
                     entry("bootstrap", "nodes.md#bootstrap-and-join"),
-entry("join", "nodes.md#bootstrap-and-join"),
-entry("leader", "nodes.md#leaders-and-members"),
+                    entry("join", "nodes.md#bootstrap-and-join"),
+                    entry("leader", "nodes.md#leaders-and-members"),
                     entry("log", "nodes.md#failures-of-nodes nodes.md#what-the-program-asserts"),
                     entry("members", "nodes.md#leaders-and-members"),
                     entry("operations", "operations.md operations.md#for-the-built-in-workloads"),
                     entry("outside", "outside.md outside.md#routes"),
                     entry("secrets", "requests.md#secrets"),
                     entry("serial", "serial.md serial.md#exceptions serial.md#rows-as-the-read"),
-                    entry("services", "nodes.md#services " + GENERAL_SECTIONS + " nodes.md#leaders-and-members"),
+                    entry(
+                            "services",
+                            "nodes.md#services "
+                                    + GENERAL_SECTIONS
+                                    + " nodes.md#leaders-and-members"),
                     entry("settle", "checks-without-code.md#late-work"),
                     entry(
                             "tests",
