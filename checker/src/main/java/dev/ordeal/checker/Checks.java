@@ -2,6 +2,7 @@ package dev.ordeal.checker;
 
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.bounds.Budget;
+import dev.ordeal.checker.commit.ClusterFacts;
 import dev.ordeal.checker.commit.Committed;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Vocabulary;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Checks {
     private final String engine;
     private final Map<List<Object>, Finding> linearizable = new HashMap<>();
-    private @Nullable Committed committed;
+    private @Nullable ClusterFacts facts;
 
     Checks(String engine) {
         this.engine = engine;
@@ -33,7 +34,7 @@ final class Checks {
             case EventualSet.NAME -> data(name, EventualSet::new);
             case OffsetLog.NAME -> data(name, OffsetLog::new);
             case NodeChecks.COMMIT ->
-                    one(name, (run, budget) -> NodeChecks.commit(run, committed(run), budget));
+                    one(name, (run, budget) -> NodeChecks.commit(run, facts(run), budget));
             case NodeChecks.ELECTION -> one(name, NodeChecks::election);
             case Progress.NAME -> one(name, (run, budget) -> Progress.check(run));
             case OperationProgress.NAME ->
@@ -127,9 +128,13 @@ final class Checks {
 
     /// The committed log of the record, computed once for all checks.
     Committed committed(RunRecord record) {
-        if (committed == null) {
-            committed = new Committed(record.history(), record.nodes());
+        return facts(record).log();
+    }
+
+    private ClusterFacts facts(RunRecord record) {
+        if (facts == null) {
+            facts = record.facts();
         }
-        return committed;
+        return facts;
     }
 }

@@ -9,13 +9,15 @@ import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.Breaches;
 import dev.ordeal.checker.commit.Breaches.Breach;
+import dev.ordeal.checker.commit.ClusterFacts;
 import dev.ordeal.checker.commit.CommitRules;
-import dev.ordeal.checker.commit.Committed;
 import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.ElectionRules;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeFact;
+import dev.ordeal.checker.commit.NodeRule;
 import dev.ordeal.checker.commit.NodeStreams;
+import dev.ordeal.checker.commit.WriteCounts;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
 import java.util.ArrayList;
@@ -30,7 +32,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The checks of the nodes' own records: `commit` and `election`.
+/// The checks of the facts about nodes: `commit` and `election`.
 final class NodeChecks {
     static final String COMMIT = "commit";
     static final String ELECTION = "election";
@@ -39,78 +41,97 @@ final class NodeChecks {
 
     private NodeChecks() {}
 
-    static Finding commit(RunRecord run, Committed log, Budget budget) {
-        if (!run.logged().isEmpty()) {
-            return loggedCommit(run.history(), run.logged(), budget);
-        }
-        long lastIndex =
-                run.nodes().stream()
-                        .flatMap(node -> node.applied().stream())
-                        .mapToLong(Applied::index)
-                        .max()
-                        .orElse(0);
-        Compared compared =
-                Compared.of(lastIndex, Unit.INDEX)
-                        .and(
-                                run.nodes().stream()
-                                        .filter(node -> !node.applied().isEmpty())
-                                        .count(),
-                                Unit.NODE);
-        return nodes(
-                COMMIT,
-                run.history(),
-                run.nodes(),
-                found -> CommitRules.check(run.history(), run.nodes(), log, budget, found),
-                () -> CommitRules.firstDivergence(run.history(), run.nodes(), log, budget),
-                "%s applied the same log of %s, which agrees with the clients' results"
-                        .formatted(compared.words(Unit.NODE), compared.words(Unit.INDEX)),
-                compared);
-    }
-
-    private static Finding loggedCommit(History history, List<NodeStreams> nodes, Budget budget) {
-        if (nodes.stream().allMatch(node -> node.applied().isEmpty())) {
+    static Finding commit(RunRecord run, ClusterFacts facts, Budget budget) {
+        if (!facts.nodes().isEmpty() && !facts.supports(NodeRule.ONE_LOG)) {
             return Finding.undecided(COMMIT, NO_LINE + "applied");
         }
+        Overlap overlap = overlap(facts);
+        Compared compared =
+                Compared.of(overlap.indexes, Unit.INDEX).and(overlap.nodes.size(), Unit.NODE);
+        String kept =
+                facts.isComplete()
+                        ? "%s applied the same log of %s, which agrees with the clients' results"
+                        : "the logs of %s agree on the %s that several of them name";
+        Finding finding =
+                nodes(
+                        COMMIT,
+                        run.history(),
+                        facts.nodes(),
+                        found -> CommitRules.check(facts, budget, found),
+                        () -> CommitRules.firstDivergence(facts, budget),
+                        kept.formatted(compared.words(Unit.NODE), compared.words(Unit.INDEX)),
+                        compared);
+        if (facts.isComplete()) {
+            return finding;
+        }
+        if (finding.isNotExercised()) {
+            return finding.with(
+                    new Verdict.Undecided(
+                            "no two nodes logged an entry for the same index, so nothing was compared: let every node log the entries that it applies"));
+        }
+        // A named service that shares no entry may keep a log of its own.
+        List<String> leftOut =
+                facts.nodes().stream()
+                        .map(NodeStreams::node)
+                        .filter(name ->
+                                ClusterFacts.isReplica(name, /* hasLoggedEntry= */ false)
+                                        && !overlap.nodes.contains(name))
+                        .toList();
+        return partial(
+                withWriteCounts(finding, facts),
+                leftOut,
+                "no entry of %s was compared with that of another node: check the pattern of applied");
+    }
+
+    /// The indexes at which entries were compared, and the nodes whose entries those were.
+    private record Overlap(long indexes, Set<String> nodes) {}
+
+    private static Overlap overlap(ClusterFacts facts) {
+        Stream<Applied> entries = facts.nodes().stream().flatMap(node -> node.applied().stream());
+        if (facts.isComplete()) {
+            return new Overlap(
+                    entries.mapToLong(Applied::index).max().orElse(0),
+                    facts.nodes().stream()
+                            .filter(node -> !node.applied().isEmpty())
+                            .map(NodeStreams::node)
+                            .collect(Collectors.toSet()));
+        }
         Map<Long, Set<String>> nodesByIndex =
-                nodes.stream()
-                        .flatMap(node -> node.applied().stream())
-                        .filter(NodeChecks::hasContent)
+                entries.filter(NodeChecks::hasContent)
                         .collect(
                                 groupingBy(
                                         Applied::index,
                                         Collectors.mapping(Applied::node, Collectors.toSet())));
         List<Set<String>> shared =
                 nodesByIndex.values().stream().filter(names -> names.size() > 1).toList();
-        Set<String> comparedNodes =
-                shared.stream().flatMap(Set::stream).collect(Collectors.toSet());
-        Compared compared =
-                Compared.of(shared.size(), Unit.INDEX).and(comparedNodes.size(), Unit.NODE);
-        Committed log = new Committed(history, nodes);
-        Finding finding =
-                nodes(
-                        COMMIT,
-                        history,
-                        nodes,
-                        found -> CommitRules.checkLogged(history, nodes, log, budget, found),
-                        () -> CommitRules.firstDivergence(history, nodes, log, budget),
-                        "the logs of %s agree on the %s that several of them name"
-                                .formatted(compared.words(Unit.NODE), compared.words(Unit.INDEX)),
-                        compared);
-        if (finding.isNotExercised()) {
-            return finding.with(
-                    new Verdict.Undecided(
-                            "no two nodes logged an entry for the same index, so nothing was compared: let every node log the entries that it applies"));
+        return new Overlap(
+                shared.size(), shared.stream().flatMap(Set::stream).collect(Collectors.toSet()));
+    }
+
+    /// Says how much of the clients' work an incomplete log has shown.
+    private static Finding withWriteCounts(Finding finding, ClusterFacts facts) {
+        if (!(finding.verdict() instanceof Verdict.Valid)
+                || !facts.supports(NodeRule.ACKNOWLEDGED)) {
+            return finding;
         }
-        // Named services may have other jobs than keeping the log.
-        List<String> leftOut =
-                nodes.stream()
-                        .map(NodeStreams::node)
-                        .filter(name -> name.matches("n\\d+") && !comparedNodes.contains(name))
-                        .toList();
-        return partial(
-                finding,
-                leftOut,
-                "no entry of %s was compared with that of another node: check the pattern of applied");
+        WriteCounts writes = WriteCounts.of(facts);
+        int all = writes.found() + writes.notFound();
+        String sentence =
+                "%s, and have %s of %s acknowledged writes"
+                        .formatted(finding.verdict().sentence(), writes.found(), all);
+        if (writes.repeated() > 0) {
+            sentence +=
+                    " (note: %s at two indexes or more, as after a retry)"
+                            .formatted(writes.repeated());
+        }
+        String notFound =
+                "%s of %s acknowledged writes were not found in the nodes' logs, which are too incomplete to prove a loss: log every index, also of entries without a write"
+                        .formatted(writes.notFound(), all);
+        return finding.withSentence(sentence)
+                .withFigure("writes found", writes.found())
+                .withFigure("writes not found", writes.notFound())
+                .withFigure("writes at several indexes", writes.repeated())
+                .withWarnings(writes.notFound() == 0 ? List.of() : List.of(notFound));
     }
 
     /// An index alone is the same on all nodes.
@@ -130,51 +151,75 @@ final class NodeChecks {
     }
 
     static Finding election(RunRecord run, Budget budget) {
-        boolean isLogged = !run.logged().isEmpty();
-        List<NodeStreams> nodes = isLogged ? run.logged() : run.nodes();
+        ClusterFacts facts = run.facts();
+        boolean isLogged = !facts.isComplete();
+        List<NodeStreams> nodes = facts.nodes();
         List<String> recording =
                 nodes.stream()
                         .filter(node -> !node.events().isEmpty())
                         .map(NodeStreams::node)
                         .toList();
-        if (isLogged && recording.isEmpty()) {
-            return Finding.undecided(ELECTION, NO_LINE + "leads");
+        if (isLogged && recording.isEmpty() && !nodes.isEmpty()) {
+            return Finding.undecided(ELECTION, NO_LINE + "leads, term, votes or starts");
         }
         long terms =
                 nodes.stream()
                         .flatMap(node -> node.events().stream())
                         .mapToLong(NodeEvent::currentTerm)
-                        .filter(term -> isLogged || term > 0)
+                        .filter(term -> term >= (isLogged ? 0 : 1))
                         .distinct()
                         .count();
         Compared compared = Compared.of(terms, Unit.TERM).and(recording.size(), Unit.NODE);
         String kept =
                 isLogged
-                        ? "the logs of %s name at most one leader for each of %s"
+                        ? "the logs of %s name %s: " + statements(facts)
                         : "%s had at most one leader in each of %s, and voted at most once in a term";
         Finding finding =
                 nodes(
                         ELECTION,
                         run.history(),
                         nodes,
-                        found -> ElectionRules.check(nodes, budget, found),
+                        found ->
+                                ElectionRules.check(
+                                        facts,
+                                        isLogged
+                                                ? new LoggedDurability(run)
+                                                : ElectionRules.Durability.RECORDED,
+                                        budget,
+                                        found),
                         Optional::empty,
                         kept.formatted(compared.words(Unit.NODE), compared.words(Unit.TERM)),
                         compared);
-        if (!isLogged || recording.size() > 1) {
+        List<String> leaders =
+                nodes.stream()
+                        .filter(node -> node.events().stream().anyMatch(ClusterFacts::leads))
+                        .map(NodeStreams::node)
+                        .toList();
+        if (!isLogged || leaders.size() != 1) {
             return finding;
         }
         List<String> unlogged =
                 run.history()
                         .nemesis(LeaderSeen.class)
                         .map(LeaderSeen::leader)
-                        .filter(leader -> leader != null && !recording.contains(leader))
+                        .filter(leader -> leader != null && !leaders.contains(leader))
                         .distinct()
                         .toList();
         return partial(
                 finding,
                 unlogged,
                 "the pattern of leads matched the lines of only one node, although the system also named %s as its leader");
+    }
+
+    private static String statements(ClusterFacts facts) {
+        return Stream.of(
+                        NodeRule.ONE_LEADER,
+                        NodeRule.TERM_KEPT,
+                        NodeRule.ONE_VOTE,
+                        NodeRule.VOTE_KEPT)
+                .filter(facts::supports)
+                .map(NodeRule::statement)
+                .collect(Collectors.joining(", "));
     }
 
     private static Finding nodes(

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// [Progress] for operations whose meaning only the user knows: after healing each kind is answered again, and so is each operation of the
 /// end, and each key that was [probed][KeyProbe].
@@ -78,16 +79,24 @@ final class OperationProgress {
         KeyProbe.allIn(history).forEach(this::judge);
         Compared compared =
                 Compared.of(tries.values().stream().mapToInt(List::size).sum(), Unit.OPERATION);
+        Followers followers = new Followers(run, healedNanos);
+        open.addAll(followers.open);
         return Finding.of(
                         NAME,
-                        withVanishedConnection(),
+                        Stream.concat(
+                                        withVanishedConnection().stream(),
+                                        followers.violated.stream())
+                                .toList(),
                         open.stream().limit(SHOWN).toList(),
                         "each kind of operation was answered after healing, in "
-                                + compared.words(Unit.OPERATION),
+                                + compared.words(Unit.OPERATION)
+                                + followers.agreement(),
                         compared,
                         List.of(),
                         Map.of())
-                .withWarnings(slowestRecovery().stream().toList());
+                .withWarnings(
+                        Stream.concat(slowestRecovery().stream(), followers.warnings.stream())
+                                .toList());
     }
 
     static boolean isAnswered(History history, Operation operation) {

@@ -1,11 +1,6 @@
 package dev.ordeal.checker;
 
-import static java.util.Comparator.comparingLong;
-
 import dev.ordeal.checker.Compared.Unit;
-import dev.ordeal.checker.commit.Applied;
-import dev.ordeal.checker.commit.NodeFact;
-import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
@@ -23,9 +18,6 @@ import java.util.stream.IntStream;
 final class Progress {
     static final String NAME = "progress";
 
-    /// Entries that were applied this shortly before the end, one second, may still be on their way to other nodes.
-    private static final long GRACE_NANOS = 1_000_000_000L;
-
     /// Data with these operations, such as locks, cannot be read.
     private static final Set<String> UNREADABLE = Set.of("acquire", "generate", "dequeue", "watch");
 
@@ -41,9 +33,7 @@ final class Progress {
     private boolean lifted;
     private long end;
 
-    /// The nodes that each strike hit, until it is lifted. No progress is expected until a node has recovered from every strike
-    /// that hit it.
-    private final Map<Object, List<String>> hit = new LinkedHashMap<>();
+    private boolean hadFault;
 
     private Progress(RunRecord run) {
         this.run = run;
@@ -58,13 +48,9 @@ final class Progress {
     private Finding check() {
         for (NemesisEvent event : history.nemesis()) {
             switch (event) {
-                case NemesisEvent.FaultLifted it -> {
-                    healed(it.timeNanos());
-                    hit.getOrDefault(it.fault().strike(), new ArrayList<>()).removeAll(it.nodes());
-                }
+                case NemesisEvent.FaultLifted it -> healed(it.timeNanos());
                 case NemesisEvent.LiftProbed it -> healed(it.timeNanos());
-                case NemesisEvent.FaultInjected it ->
-                        hit.put(it.fault().strike(), new ArrayList<>(it.nodes()));
+                case NemesisEvent.FaultInjected ignored -> hadFault = true;
                 case NemesisEvent.PhaseEntered it -> {
                     if (it.phase() == RunPhase.HEAL) {
                         // This includes runs without faults: from now on none is in force.
@@ -77,7 +63,7 @@ final class Progress {
             }
         }
         details.put("healedNanos", healed);
-        String since = hit.isEmpty() ? "the load had ended" : "the last fault was healed";
+        String since = hadFault ? "the last fault was healed" : "the load had ended";
         if (lifted) {
             if (IntStream.range(0, history.size())
                     .noneMatch(i -> UNREADABLE.contains(history.f(i)))) {
@@ -88,10 +74,9 @@ final class Progress {
             // Earlier there are the start of the cluster and the faults.
             open.add("the run ended before a fault was healed, so progress was not tested");
         }
-        if (!run.nodes().isEmpty()) {
-            converged();
-        }
-        String agree = run.nodes().isEmpty() ? "" : ", and its nodes agree";
+        Followers followers = new Followers(run, lifted ? healed : end);
+        violated.addAll(followers.violated);
+        open.addAll(followers.open);
         Compared compared =
                 Compared.of(
                         IntStream.range(0, history.size())
@@ -102,8 +87,9 @@ final class Progress {
                         Unit.OPERATION);
         String answered =
                 "the cluster answered %s after %s%s"
-                        .formatted(compared.words(Unit.OPERATION), since, agree);
-        return Finding.of(NAME, violated, open, answered, compared, List.of(), details);
+                        .formatted(compared.words(Unit.OPERATION), since, followers.agreement());
+        return Finding.of(NAME, violated, open, answered, compared, List.of(), details)
+                .withWarnings(followers.warnings);
     }
 
     private void healed(long atNanos) {
@@ -111,8 +97,8 @@ final class Progress {
         lifted = true;
     }
 
-    private void violated(String sentence, List<Integer> operations, NodeFact... facts) {
-        violated.add(new Evidence(sentence, operations, List.of(facts)));
+    private void violated(String sentence, List<Integer> operations) {
+        violated.add(new Evidence(sentence, operations, List.of()));
     }
 
     /// @param kind `read` or `write`
@@ -155,39 +141,6 @@ final class Progress {
         } else {
             String never = "no %s was answered in the %s after %s".formatted(kind, left, since);
             violated(never, unanswered);
-        }
-    }
-
-    /// Every running node has applied what any node had applied some time before the end.
-    private void converged() {
-        long settled = run.expectations().originNanos() + end - GRACE_NANOS;
-        Applied furthest =
-                run.nodes().stream()
-                        .flatMap(node -> node.applied().stream())
-                        .filter(entry -> entry.nanos() <= settled)
-                        .max(comparingLong(Applied::index))
-                        .orElse(null);
-        if (furthest == null) {
-            return;
-        }
-        for (NodeStreams node : run.nodes()) {
-            // The records are in the order of writing, and a node never goes back while it runs.
-            Applied latest = node.applied().isEmpty() ? null : node.applied().getLast();
-            int life = latest == null ? 0 : latest.incarnation();
-            long last = latest == null ? 0 : latest.index();
-            if (last < furthest.index()
-                    && hit.values().stream().noneMatch(down -> down.contains(node.node()))) {
-                long index = furthest.index();
-                String late =
-                        "%s ended at index %s, but %s had applied index %s more than 1 s before the end"
-                                .formatted(node.node(), last, furthest.node(), index);
-                String nothing = "applied nothing after index " + last;
-                violated(
-                        late,
-                        List.of(),
-                        new NodeFact(node.node(), life, last, 0, nothing),
-                        NodeFact.of(furthest, "applied index " + index));
-            }
         }
     }
 }

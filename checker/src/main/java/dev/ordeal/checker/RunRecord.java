@@ -1,6 +1,7 @@
 package dev.ordeal.checker;
 
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.commit.ClusterFacts;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
@@ -60,6 +61,14 @@ public record RunRecord(
             List<String> checks,
             Expectations expectations) {
         this(history, nodes, checks, expectations, RecordState.unknown());
+    }
+
+    /// The facts about the nodes, from whichever source the record has.
+    @Internal
+    public ClusterFacts facts() {
+        return nodes.isEmpty()
+                ? ClusterFacts.logged(history, logged, expectations.originNanos())
+                : ClusterFacts.recorded(history, nodes);
     }
 
     RunRecord with(History other) {

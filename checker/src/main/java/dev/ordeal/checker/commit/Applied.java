@@ -19,6 +19,9 @@ public record Applied(
     /// if the line has none.
     @Internal public static final String LOGGED = "logged";
 
+    /// The result of a logged entry, if the description promises that duplicates of a write are not logged.
+    @Internal public static final String NO_DUPLICATE = "no duplicate";
+
     public Applied(String node, int incarnation, long nanos, Entry entry) {
         this(node, incarnation, nanos, entry, null);
     }

@@ -2,7 +2,6 @@ package dev.ordeal.checker.commit;
 
 import static java.util.Comparator.comparingLong;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.commit.Committed.Command;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Checks that the nodes applied one log, and that this log agrees with the responses to clients (Raft §5.4.3, State Machine
 /// Safety). All nodes and restarts have one entry for each index, terms that never decrease, no gaps, and equal digests. The log
@@ -26,9 +26,8 @@ import java.util.Set;
 /// included entry and the digest of the state (§7). It represents all entries up to there, and must equal the state of nodes that
 /// applied them. Until its next restart, a node may only move forward by a snapshot.
 ///
-/// @param snapshots that were met so far, in the order of nodes and restarts
-public record CommitRules(
-        History history, Committed log, Budget budget, Breaches breaches, List<Applied> snapshots) {
+/// Each rule applies only if the run has [the facts that it needs][NodeRule].
+public final class CommitRules {
     /// The rule that is broken if an acknowledged write is gone.
     public static final String ACKNOWLEDGED = "every acknowledged write is committed";
 
@@ -46,44 +45,54 @@ public record CommitRules(
 
     private static final int BYTES_AN_ENTRY = 250;
 
-    /// Adds the violations to `breaches`, under a bound.
-    ///
-    /// @param log of these nodes and this history
-    /// @throws Exhausted when the bound is reached; earlier violations have been added
-    public static void check(
-            History history,
-            List<NodeStreams> streams,
-            Committed log,
-            Budget budget,
-            Breaches breaches) {
-        CommitRules rules = new CommitRules(history, log, budget, breaches, new ArrayList<>());
-        List<NodeStreams> nodes = Machines.of(streams);
-        for (NodeStreams node : nodes) {
-            rules.lives(node);
-            rules.recoveries(node);
-            rules.leaderships(node);
-        }
-        rules.snapshotsAreWhatTheLogMade();
-        rules.termsNeverFall();
-        rules.clients();
-        // These come last: they explain how damage is caused, and the rules before them show the
-        // damage.
-        nodes.forEach(node -> MembershipRules.check(node, budget, breaches));
-        QuorumRules.check(nodes, budget, breaches);
+    private final ClusterFacts facts;
+    private final History history;
+    private final Committed log;
+    private final Budget budget;
+    private final Breaches breaches;
+
+    /// Those that were met so far, in the order of nodes and restarts.
+    private final List<Applied> snapshots = new ArrayList<>();
+
+    private CommitRules(ClusterFacts facts, Budget budget, Breaches breaches) {
+        this.facts = facts;
+        this.history = facts.history();
+        this.log = facts.log();
+        this.budget = budget;
+        this.breaches = breaches;
     }
 
-    /// The same for what the nodes have [logged][NodeStreams#readLogged]. Lines may be lost or repeated, and snapshots have none, so only
-    /// the rules apply that two lines can break by themselves.
-    @Internal
-    public static void checkLogged(
-            History history,
-            List<NodeStreams> nodes,
-            Committed log,
-            Budget budget,
-            Breaches breaches) {
-        CommitRules rules = new CommitRules(history, log, budget, breaches, List.of());
-        nodes.forEach(node -> node.applied().forEach(rules::compare));
-        rules.termsNeverFall();
+    /// Adds the violations to `breaches`, under a bound.
+    ///
+    /// @throws Exhausted when the bound is reached; earlier violations have been added
+    public static void check(ClusterFacts facts, Budget budget, Breaches breaches) {
+        CommitRules rules = new CommitRules(facts, budget, breaches);
+        List<NodeStreams> nodes = Machines.of(facts.nodes());
+        for (NodeStreams node : nodes) {
+            rules.lives(node);
+            if (facts.supports(NodeRule.NO_GAP)) {
+                rules.recoveries(node);
+            }
+            if (facts.supports(NodeRule.QUORUMS)) {
+                rules.leaderships(node);
+            }
+        }
+        rules.snapshotsAreWhatTheLogMade();
+        if (facts.supports(NodeRule.ORDERED_TERMS)) {
+            rules.termsNeverFall();
+        }
+        // Parts of logs that contradict each other do not add up to one log in which to look for
+        // writes.
+        if (facts.supports(NodeRule.ACKNOWLEDGED)
+                && (facts.isComplete() || breaches.first().isEmpty())) {
+            rules.clients();
+        }
+        // These come last: they explain how damage is caused, and the rules before them show the
+        // damage.
+        if (facts.supports(NodeRule.QUORUMS)) {
+            nodes.forEach(node -> MembershipRules.check(node, budget, breaches));
+            QuorumRules.check(nodes, budget, breaches);
+        }
     }
 
     static NodeFact fact(Applied entry) {
@@ -95,18 +104,19 @@ public record CommitRules(
         int life = 0;
         long last = 0;
         long highest = 0;
+        boolean seesGaps = facts.supports(NodeRule.NO_GAP);
         for (Applied entry : node.applied()) {
             budget.step();
             boolean snapshot = entry.isSnapshot();
             if (entry.incarnation() != life) {
-                if (entry.index() > highest + 1 && !snapshot) {
+                if (entry.index() > highest + 1 && !snapshot && seesGaps) {
                     String when = life == 0 ? "" : " after its restart";
                     breaches.add(
                             "no gap: %s began to apply at index %s%s, but index %s was never applied by it",
                             node.node(), entry.index(), when, highest + 1, fact(entry));
                 }
                 life = entry.incarnation();
-            } else if (entry.index() != last + 1 && !snapshot) {
+            } else if (entry.index() != last + 1 && !snapshot && seesGaps) {
                 breaches.add(
                         "no gap: %s applied index %s after index %s",
                         node.node(), entry.index(), last, fact(entry));
@@ -214,10 +224,9 @@ public record CommitRules(
 
     /// The breach at the lowest index where the nodes' records differ. [#check] goes node by node and keeps only a few cases, so it may
     /// lack this one.
-    public static Optional<Breaches.Breach> firstDivergence(
-            History history, List<NodeStreams> nodes, Committed log, Budget budget) {
-        CommitRules rules = new CommitRules(history, log, budget, new Breaches(history), List.of());
-        Divergence.first(nodes).ifPresent(rules::add);
+    public static Optional<Breaches.Breach> firstDivergence(ClusterFacts facts, Budget budget) {
+        CommitRules rules = new CommitRules(facts, budget, new Breaches(facts.history()));
+        Divergence.first(facts.nodes()).ifPresent(rules::add);
         return rules.breaches.first().stream().findFirst();
     }
 
@@ -226,7 +235,7 @@ public record CommitRules(
         List<Object> evidence = new ArrayList<>();
         for (Applied entry : entries) {
             evidence.add(fact(entry));
-            Command command = entry.command() == null ? null : log.withId(entry.command());
+            Command command = log.in(entry);
             if (command != null && command.operation >= 0) {
                 evidence.add(breaches.the(command.operation));
             }
@@ -255,6 +264,16 @@ public record CommitRules(
     }
 
     private void clients() {
+        WriteSearch search = facts.isComplete() ? null : new WriteSearch(facts, budget);
+        if (facts.supports(NodeRule.ONCE)) {
+            commandsOfLog(search);
+        }
+        commandsOfClients(search);
+    }
+
+    /// @param search null if the log is complete
+    private void commandsOfLog(@Nullable WriteSearch search) {
+        boolean knowsRequests = facts.supports(NodeRule.AS_REQUESTED);
         int latest = -1;
         Applied latestEntry = null;
         for (int place = 0; place < log.entries().size(); place++) {
@@ -266,7 +285,8 @@ public record CommitRules(
             }
             int operation = command.operation;
             if (entry.applied()) {
-                if (command.effect <= place) {
+                if (command.effect <= place
+                        && (search == null || search.isRepeatedBy(operation, entry))) {
                     Applied former = Objects.requireNonNull(command.effective);
                     breaches.add(
                             ONCE + ": %s took effect at index %s and again at index %s",
@@ -276,12 +296,12 @@ public record CommitRules(
                             evidence(former, entry));
                     continue;
                 }
-                if (operation >= 0) {
+                if (operation >= 0 && knowsRequests) {
                     reported(entry, operation);
                 }
             }
             boolean first = entry.equals(command.first);
-            if (operation < 0 || !first) {
+            if (operation < 0 || !first || !knowsRequests) {
                 continue;
             }
             if (latestEntry != null && history.returnRank(operation) < history.invokeRank(latest)) {
@@ -300,6 +320,11 @@ public record CommitRules(
                 latestEntry = entry;
             }
         }
+    }
+
+    /// @param search null if the log is complete
+    private void commandsOfClients(@Nullable WriteSearch search) {
+        boolean knowsRequests = facts.supports(NodeRule.AS_REQUESTED);
         for (int i = 0; i < history.size(); i++) {
             budget.step();
             Command command = log.ofOperation(i);
@@ -309,7 +334,7 @@ public record CommitRules(
             Object client = breaches.the(i);
             Applied entry = command.effective;
             Applied any = command.first;
-            if (history.outcome(i) == Outcome.FAILED && entry != null) {
+            if (history.outcome(i) == Outcome.FAILED && entry != null && knowsRequests) {
                 breaches.add(
                         FAILED + ": %s failed (%s), but it took effect at index %s",
                         client,
@@ -317,7 +342,11 @@ public record CommitRules(
                         entry.index(),
                         fact(entry));
             } else if (history.outcome(i) == Outcome.OK && any == null) {
-                missing(i);
+                if (search == null) {
+                    missing(i);
+                } else {
+                    missing(i, search);
+                }
             } else if (history.outcome(i) == Outcome.OK && any != null && entry == null) {
                 String had =
                         "index %s had no effect on %s: %s"
@@ -348,6 +377,19 @@ public record CommitRules(
                 new Divergence(kept, instead).sentence(),
                 fact(kept),
                 fact(instead));
+    }
+
+    private void missing(int operation, WriteSearch search) {
+        search.proveAbsent(operation)
+                .ifPresent(window ->
+                        breaches.add(
+                                ACKNOWLEDGED
+                                        + ": %s was acknowledged, but is in no node's log: it belongs between the indexes %s and %s, and the logs have no gap there",
+                                breaches.the(operation),
+                                window.before().index(),
+                                window.after().index(),
+                                fact(window.before()),
+                                fact(window.after())));
     }
 
     /// A committed command must equal the client's request.

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The log that the nodes committed, according to their records, and the fate of the clients' commands in it. All checks that need
@@ -33,6 +35,7 @@ public final class Committed {
     private final @Nullable Command[] ofOperations;
 
     private final Map<String, Command> byId;
+    private final Function<Applied, @Nullable String> idOfEntry;
 
     /// By command, the records that are not in this log, because an earlier node has another command at their index.
     private final Map<String, List<Applied>> displaced = new HashMap<>();
@@ -58,16 +61,27 @@ public final class Committed {
     }
 
     public Committed(History history, List<NodeStreams> nodes) {
+        this(history, nodes, history::command, Applied::command);
+    }
+
+    Committed(
+            History history,
+            List<NodeStreams> nodes,
+            IntFunction<@Nullable String> idOfOperation,
+            Function<Applied, @Nullable String> idOfEntry) {
+        this.idOfEntry = idOfEntry;
         for (NodeStreams node : nodes) {
             for (Applied entry : node.applied()) {
                 if (entry.isSnapshot()) {
                     continue;
                 }
                 Applied known = at(entry.index());
-                String id = entry.command();
                 if (known == null) {
                     page[place(entry.index())] = entry;
-                } else if (id != null && !id.equals(known.command())) {
+                    continue;
+                }
+                String id = idOfEntry.apply(entry);
+                if (id != null && !id.equals(idOfEntry.apply(known))) {
                     displaced.computeIfAbsent(id, first -> new ArrayList<>()).add(entry);
                 }
             }
@@ -78,7 +92,7 @@ public final class Committed {
         byId = HashMap.newHashMap(history.size());
         ofOperations = new @Nullable Command[history.size()];
         for (int i = 0; i < history.size(); i++) {
-            String id = history.command(i);
+            String id = idOfOperation.apply(i);
             if (id != null) {
                 Command command = byId.computeIfAbsent(id, unknown -> new Command());
                 command.operation = i;
@@ -87,7 +101,7 @@ public final class Committed {
         }
         ofEntries = new ArrayList<>(entries.size());
         for (Applied entry : entries) {
-            String id = entry.command();
+            String id = idOfEntry.apply(entry);
             Command command =
                     id == null || id.isEmpty()
                             ? null
@@ -139,9 +153,9 @@ public final class Committed {
         return ofOperations[operation];
     }
 
-    /// The command with this name, if the history or the log has one.
-    @Nullable Command withId(String id) {
-        return byId.get(id);
+    /// The command in any node's record, if the history or the log has it.
+    @Nullable Command in(Applied entry) {
+        return byId.get(idOfEntry.apply(entry));
     }
 
     /// The records of a command on nodes whose logs differ from this one.

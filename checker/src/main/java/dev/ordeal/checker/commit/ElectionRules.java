@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Checks the rules of elections (Raft §5.2, §5.4): there is at most one leader in each term; it has the votes of a majority; a node
@@ -18,34 +19,58 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A vote is recorded after it is durable, and a leader has voted for itself. After a crash between the two, only the next start
 /// records the vote that it finds. Other changes of the term may be recorded before a crash that loses them. That is allowed, so
-/// these records count only until the next restart.
+/// these records count only until the next restart. A program may also log a vote before it is durable, so
+/// a [Durability] says which events count for longer.
 public final class ElectionRules {
     /// The rule that a leader was elected. It needs the records of all nodes.
     public static final String MAJORITY = "a leader has the votes of a majority";
 
+    private static final Pattern ID = Pattern.compile("\\p{XDigit}+");
+
+    private final ClusterFacts facts;
+    private final Durability durability;
     private final Breaches breaches;
     private final Map<Long, NodeFact> leaders = new HashMap<>();
     private final Map<Candidate, Set<String>> voters = new HashMap<>();
 
     private record Candidate(@Nullable String node, long term) {}
 
-    private ElectionRules(Breaches breaches) {
+    private record Ballot(String candidate, NodeFact fact, boolean isDurable) {}
+
+    /// Says whether a node must remember the term and the vote of an event after a restart.
+    public interface Durability {
+        /// For the nodes' own records.
+        Durability RECORDED =
+                (node, event) ->
+                        event instanceof Vote
+                                || event instanceof Started
+                                || ClusterFacts.leads(event);
+
+        boolean isDurable(String node, NodeEvent event);
+    }
+
+    private ElectionRules(ClusterFacts facts, Durability durability, Breaches breaches) {
+        this.facts = facts;
+        this.durability = durability;
         this.breaches = breaches;
     }
 
     /// Adds the violations to `breaches`, under a bound that is checked between nodes, because a node has few events.
     ///
     /// @throws Exhausted when the bound is reached; earlier violations have been added
-    public static void check(List<NodeStreams> streams, Budget budget, Breaches breaches) {
-        ElectionRules rules = new ElectionRules(breaches);
-        List<NodeStreams> nodes = Machines.of(streams);
+    public static void check(
+            ClusterFacts facts, Durability durability, Budget budget, Breaches breaches) {
+        ElectionRules rules = new ElectionRules(facts, durability, breaches);
+        List<NodeStreams> nodes = Machines.of(facts.nodes());
         for (NodeStreams node : nodes) {
             budget.steps(1L + node.events().size());
             rules.leaders(node);
             rules.votes(node);
             rules.terms(node);
         }
-        nodes.forEach(rules::majorities);
+        if (facts.supports(NodeRule.QUORUMS)) {
+            nodes.forEach(rules::majorities);
+        }
     }
 
     private static NodeFact fact(NodeStreams node, NodeEvent event, long term, String what) {
@@ -100,7 +125,7 @@ public final class ElectionRules {
     }
 
     private void votes(NodeStreams node) {
-        Map<Long, NodeFact> ballots = new HashMap<>();
+        Map<Long, Ballot> ballots = new HashMap<>();
         for (NodeEvent event : node.events()) {
             long term = event.currentTerm();
             String vote =
@@ -111,9 +136,14 @@ public final class ElectionRules {
                 voters.computeIfAbsent(new Candidate(vote, term), it -> new TreeSet<>())
                         .add(node.node());
             }
-            NodeFact known = ballots.get(term);
+            Ballot known = ballots.get(term);
+            if (known != null
+                    && !known.isDurable
+                    && known.fact.incarnation() != event.incarnation()) {
+                known = null;
+            }
             NodeFact ballot = fact(node, event, term, "voted for " + vote);
-            NodeFact other = known == null || known.what().equals(ballot.what()) ? null : known;
+            NodeFact other = known != null && differ(known.candidate, vote) ? known.fact : null;
             if (event instanceof Started started && other != null) {
                 String found = vote == null ? "no vote" : "a vote for " + vote;
                 long last = Math.max(0, started.lastIndex());
@@ -125,7 +155,8 @@ public final class ElectionRules {
                                 last,
                                 term,
                                 "started with " + found,
-                                started.nanos());
+                                started.nanos(),
+                                started.line());
                 breaches.add(
                         "a vote outlives a restart: %s %s in term %s, but found %s in that term when it started again: it could vote twice",
                         node.node(), other.what(), term, found, other, now);
@@ -135,47 +166,81 @@ public final class ElectionRules {
                             "one vote a node and term: %s %s in term %s and then for %s in the same term",
                             node.node(), other.what(), term, vote, other, ballot);
                 }
-                if (known == null || event instanceof Vote) {
-                    ballots.put(term, ballot);
+                // In a logged start, a text such as 0 may stand for no vote.
+                if (event instanceof Vote || (known == null && facts.isComplete())) {
+                    boolean wasDurable =
+                            known != null && known.isDurable && known.candidate.equals(vote);
+                    ballots.put(
+                            term,
+                            new Ballot(
+                                    vote,
+                                    ballot,
+                                    wasDurable || durability.isDurable(node.node(), event)));
                 }
             }
         }
     }
 
+    /// Different lines may call one candidate `n2`, `2` and `10.0.0.2:7000`, so only names of one form are compared.
+    private boolean differ(String candidate, @Nullable String other) {
+        if (other == null) {
+            return true;
+        }
+        return !candidate.equals(other)
+                && (facts.isComplete()
+                        || (isNode(candidate) && isNode(other))
+                        || form(candidate).equals(form(other)));
+    }
+
+    private boolean isNode(String name) {
+        return facts.nodes().stream().anyMatch(node -> node.node().equals(name));
+    }
+
+    private static String form(String name) {
+        return ID.matcher(name).replaceAll("0");
+    }
+
     private void terms(NodeStreams node) {
         NodeFact durable = new NodeFact(node.node(), 0, 0, 0, "");
-        long last = 0;
+        NodeFact highestOfLife = null;
         int life = 0;
         for (NodeEvent event : node.events()) {
             if (event.incarnation() != life) {
                 life = event.incarnation();
-                last = 0;
+                highestOfLife = null;
             }
             // A pre-vote is requested for a term that no node has entered (Raft §9.6).
             boolean enters =
                     event.currentTerm() >= 0
                             && !(event instanceof Role role && role.role().equals("pre-candidate"));
-            long term = enters ? event.currentTerm() : last;
-            if (event instanceof Started && term < durable.term()) {
+            if (!enters) {
+                continue;
+            }
+            long term = event.currentTerm();
+            boolean starts = event instanceof Started || highestOfLife == null;
+            if (starts && term < durable.term() && facts.supports(NodeRule.TERM_KEPT)) {
                 NodeFact again = fact(node, event, term, "started in term " + term);
                 breaches.add(
                         "terms never go back: %s had %s in term %s, but started again in term %s",
                         node.node(), durable.what(), durable.term(), term, durable, again);
-            } else if (term < last) {
+            } else if (highestOfLife != null && term < highestOfLife.term()) {
+                long last = highestOfLife.term();
                 NodeFact back = fact(node, event, term, "was in term " + last + " before");
                 breaches.add(
                         "terms never go back: %s went back from term %s to term %s",
-                        node.node(), last, term, back);
+                        node.node(), last, term, highestOfLife, back);
             }
-            last = Math.max(last, term);
+            if (highestOfLife == null || term > highestOfLife.term()) {
+                highestOfLife = fact(node, event, term, "was in term " + term);
+            }
             String by =
                     switch (event) {
                         case Vote vote -> vote.vote() == null ? "saved its term" : "voted";
                         case Role role when role.leads() -> "become leader";
                         case Started ignored -> "started";
-                        default -> "";
+                        default -> "taken part";
                     };
-            if (!by.isEmpty() && term > durable.term()) {
+            if (term > durable.term() && durability.isDurable(node.node(), event)) {
                 durable = fact(node, event, term, by);
             }
         }

@@ -77,7 +77,7 @@ public sealed interface NodeEvent {
         }
     }
 
-    /// The node voted. Recorded after the vote was durable.
+    /// The node voted. It records that after the vote is durable, but may log it before.
     record Vote(
             int incarnation, long nanos, long term, @Nullable String vote, @Nullable String line)
             implements NodeEvent {
@@ -118,7 +118,7 @@ public sealed interface NodeEvent {
         }
     }
 
-    /// The node stopped regularly.
+    /// The node stopped regularly. Among the facts from a log, this is the last time when it was seen running before a restart.
     ///
     /// @param confirmed as in [Term], for the last term
     record Stopped(int incarnation, long nanos, long confirmed) implements NodeEvent {}

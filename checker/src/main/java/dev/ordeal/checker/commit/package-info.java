@@ -1,5 +1,5 @@
-/// The nodes' own records of applied entries, roles and votes, and the rules that these records must satisfy. Start reading at
-/// [NodeStreams].
+/// Facts about the entries, roles and votes of nodes, from their own records or their logs, and the rules that these
+/// must satisfy. Start reading at [ClusterFacts] and [NodeRule].
 @NullMarked
 package dev.ordeal.checker.commit;
 

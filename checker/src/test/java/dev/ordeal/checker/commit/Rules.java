@@ -12,14 +12,19 @@ final class Rules {
 
     static List<Breach> ofLogs(History history, List<NodeStreams> nodes) {
         Breaches breaches = new Breaches(history);
-        Committed log = new Committed(history, nodes);
-        CommitRules.check(history, nodes, log, Bounds.defaults().start(), breaches);
+
+        CommitRules.check(
+                ClusterFacts.recorded(history, nodes), Bounds.defaults().start(), breaches);
         return breaches.first();
     }
 
     static List<Breach> ofElections(List<NodeStreams> nodes) {
         Breaches breaches = new Breaches(Histories.empty());
-        ElectionRules.check(nodes, Bounds.defaults().start(), breaches);
+        ElectionRules.check(
+                ClusterFacts.recorded(Histories.empty(), nodes),
+                ElectionRules.Durability.RECORDED,
+                Bounds.defaults().start(),
+                breaches);
         return breaches.first();
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.commit.Breaches;
+import dev.ordeal.checker.commit.ClusterFacts;
 import dev.ordeal.checker.commit.CommitRules;
-import dev.ordeal.checker.commit.Committed;
 import dev.ordeal.checker.commit.ElectionRules;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.Histories;
@@ -85,8 +85,9 @@ final class ProcessScenarioIT {
         History empty = Histories.empty();
         Breaches breaches = new Breaches(empty);
         Budget budget = Bounds.defaults().start();
-        CommitRules.check(empty, streams, new Committed(empty, streams), budget, breaches);
-        ElectionRules.check(streams, budget, breaches);
+        ClusterFacts facts = ClusterFacts.recorded(empty, streams);
+        CommitRules.check(facts, budget, breaches);
+        ElectionRules.check(facts, ElectionRules.Durability.RECORDED, budget, breaches);
         assertThat(breaches.first()).isEmpty();
     }
 
