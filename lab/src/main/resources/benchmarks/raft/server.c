@@ -44,7 +44,7 @@ static Connection slots[MAX_SLOTS];
 static Port slot_port[MAX_SLOTS];
 static const char *enabled_bugs;
 static bool asserts;  // ASSERTS=1: panic where a careful library would.
-static bool logs_entries;  // LOG_ENTRIES is set: log each applied entry, for the commit check.
+static bool logs_entries;  // LOG_ENTRIES is set: log what the checks commit and election need.
 
 #define LOG(i) ring[(i) % RING_SIZE]
 #define EACH_PEER(p)                      \
@@ -157,6 +157,7 @@ static void recover(void) {
     if (bug_enabled("vote-not-saved")) meta.vote = 0;
     // END
     log_line("starts in term %d with log %d..%d\n", meta.term, base_index, last_index);
+    if (logs_entries) log_line("recovers term %d and its vote for n%d\n", meta.term, meta.vote);
 }
 
 // ---- Messages. They wait in buffers until the end of the event loop iteration.

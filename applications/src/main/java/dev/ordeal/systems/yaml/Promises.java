@@ -1,9 +1,16 @@
 package dev.ordeal.systems.yaml;
 
+import static dev.ordeal.nemesis.system.LogInvariant.Rule.APPLIED;
+import static dev.ordeal.nemesis.system.LogInvariant.Rule.APPLIED_ONCE;
+import static dev.ordeal.nemesis.system.LogInvariant.Rule.NEVER_FALLS;
+import static dev.ordeal.nemesis.system.LogInvariant.Rule.ONE_VALUE;
+
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.OutsideFault;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.LogInvariant;
+import dev.ordeal.nemesis.system.TypedPattern;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -13,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The keys `tolerates` and `invariants`: which faults a system bears, and what its logs never show.
@@ -24,8 +30,11 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
         Set<LogInvariant.Rule> rules = EnumSet.noneOf(LogInvariant.Rule.class);
         return new Promises(
                 tolerates,
-                file.map("invariants", (map, name) -> invariant(map, name, rules)).values().stream()
-                        .flatMap(Optional::stream)
+                file
+                        .map("invariants", (map, name) -> invariants(map, name, rules))
+                        .values()
+                        .stream()
+                        .flatMap(List::stream)
                         .toList());
     }
 
@@ -63,31 +72,44 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
         return word.equals("true") || word.equals("yes");
     }
 
-    private static Optional<LogInvariant> invariant(
+    private static List<LogInvariant> invariants(
             Section map, String name, Set<LogInvariant.Rule> rules) {
         Section keys = map.section(name).orElseThrow();
         Map<LogInvariant.Rule, String> patterns = new EnumMap<>(LogInvariant.Rule.class);
-        for (LogInvariant.Rule rule : LogInvariant.Rule.values()) {
+        for (LogInvariant.Rule rule : EnumSet.complementOf(EnumSet.of(APPLIED_ONCE))) {
             keys.optionalText(rule.name().toLowerCase(Locale.ROOT))
                     .ifPresent(pattern -> patterns.put(rule, pattern));
         }
+        boolean once = keys.flag("once").orElse(false);
         keys.nothingElse();
-        if (patterns.size() != 1) {
+        if (patterns.isEmpty()
+                || (patterns.containsKey(ONE_VALUE) && patterns.containsKey(NEVER_FALLS))) {
             map.problem(
                     name,
-                    "an invariant needs one of one_value, never_falls, applied and leads: write  {one_value: 'leads in term (\\d+)'}");
-            return Optional.empty();
+                    "an invariant needs one of one_value and never_falls, or any of applied, leads, term, votes and starts: write  {one_value: 'leads in term (\\d+)'}");
+            return List.of();
         }
-        Map.Entry<LogInvariant.Rule, String> given = patterns.entrySet().iterator().next();
         // Two patterns could describe one entry in different words.
-        if (given.getKey() == LogInvariant.Rule.APPLIED && !rules.add(given.getKey())) {
+        if (patterns.containsKey(APPLIED) && !rules.add(APPLIED)) {
             map.problem(
                     name, "only one invariant can have applied: let its pattern match all entries");
         }
+        if (once && !patterns.getOrDefault(APPLIED, "").contains("<value>")) {
+            keys.problem("once", "once belongs beside a pattern applied that has the group value");
+        }
+        List<LogInvariant> invariants = new ArrayList<>();
+        patterns.forEach((rule, pattern) ->
+                invariant(map, name, once && rule == APPLIED ? APPLIED_ONCE : rule, pattern)
+                        .ifPresent(invariants::add));
+        return invariants;
+    }
+
+    private static Optional<LogInvariant> invariant(
+            Section map, String name, LogInvariant.Rule rule, String typed) {
         try {
             // Other keys have their regular expressions between slashes.
-            String pattern = given.getValue().replaceFirst("^/(.+)/$", "$1");
-            return Optional.of(new LogInvariant(name, given.getKey(), Pattern.compile(pattern)));
+            String pattern = typed.replaceFirst("^/(.+)/$", "$1");
+            return Optional.of(new LogInvariant(name, rule, TypedPattern.compile(pattern)));
         } catch (IllegalArgumentException e) {
             map.problem(
                     name,

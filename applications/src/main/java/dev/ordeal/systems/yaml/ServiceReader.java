@@ -103,7 +103,7 @@ final class ServiceReader {
     }
 
     private List<String> dataFiles() {
-        List<String> patterns = service.optionalTexts("data_files").orElse(List.of());
+        List<String> patterns = service.oneOrMore("data_files");
         for (String pattern : patterns) {
             if (!isGlob(pattern) || pattern.matches("(/|\\.\\.?/|\\{data}|\\{folder}).*")) {
                 service.problem(

@@ -1,5 +1,6 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.nemesis.system.TypedPattern;
 import dev.ordeal.systems.operations.Call;
 import dev.ordeal.systems.operations.Flow;
 import dev.ordeal.systems.operations.HttpCall;
@@ -182,7 +183,7 @@ record StepReader(List<String> drawn, boolean preparesSession) {
 
     private static Optional<Pattern> pattern(Section section, String typed) {
         try {
-            Pattern pattern = Pattern.compile(typed);
+            Pattern pattern = TypedPattern.compile(typed);
             if (pattern.matcher("").groupCount() == 1) {
                 return Optional.of(pattern);
             }

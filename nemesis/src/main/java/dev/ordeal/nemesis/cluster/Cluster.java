@@ -202,6 +202,12 @@ public interface Cluster extends AutoCloseable {
         return CompletableFuture.completedFuture(null);
     }
 
+    /// For each node that should be running, the index of the latest applied entry that has been read from its log, or -1.
+    @Internal
+    default Map<NodeId, Long> loggedIndexes() {
+        return Map.of();
+    }
+
     /// Starts the nodes again that ended by themselves, as their operator would. Completes when they are ready.
     default CompletableFuture<Void> restart() {
         return CompletableFuture.completedFuture(null);

@@ -447,6 +447,14 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
+    public Map<NodeId, Long> loggedIndexes() {
+        Set<NodeId> lost = lost();
+        return nodes().stream()
+                .filter(node -> !lost.contains(node) && !watch.hasEnded(node))
+                .collect(Collectors.toMap(node -> node, watch::lastLoggedIndex));
+    }
+
+    @Override
     public CompletableFuture<Void> restart() {
         if (host.whyNot(Control.KILL).isPresent()) {
             return CompletableFuture.completedFuture(null);

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.commit.Applied;
+import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.nemesis.system.LogInvariant;
 import java.io.IOException;
@@ -13,25 +14,82 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Copies what one node logs about its applied entries and its terms as leader into the record, for the checks `commit` and `election`.
-/// Not thread-safe.
+/// Copies what one node logs about its entries, terms and votes into the record, for the checks `commit` and `election`.
+/// Not thread-safe, except for [#lastIndex].
 final class LoggedFacts {
+    /// A pre-vote binds nobody, and is for a term that no node has entered. Its lines often differ from those of a vote
+    /// only by this word.
+    private static final Pattern PRE_VOTE =
+            Pattern.compile(
+                    "(?i)pre[-_ ]?(vot(e|ing)|candidate|election|campaign)(?!\\W{1,3}(false|0)\\b)");
+
+    private static final Pattern NO_VOTE =
+            Pattern.compile("(?i)|-1?|none|nobody|null|nil|<nil>|undefined");
+
+    /// Shorter texts before a pattern's first group may also be part of an entry.
+    private static final int MIN_LEAD_IN = 6;
+
+    private final String node;
+    private final Assertions assertions;
     private final List<LogInvariant> invariants;
     private final Path file;
     private final FailureReports reports;
     private final StringBuilder unwritten = new StringBuilder();
     private int incarnation;
+    private boolean lifeHasTerm;
+    private long runningNanos;
+    private volatile long lastIndex = -1;
 
-    LoggedFacts(List<LogInvariant> invariants, Path nodeDirectory, FailureReports reports) {
+    /// @param assertions hears which patterns have matched a line, because one that never does proves nothing
+    LoggedFacts(
+            String node,
+            List<LogInvariant> invariants,
+            Path nodeDirectory,
+            FailureReports reports,
+            Assertions assertions) {
+        this.node = node;
+        this.assertions = assertions;
         this.invariants = invariants.stream().filter(it -> it.check().isPresent()).toList();
         this.file = nodeDirectory.resolve(NodeStreams.LOGGED);
         this.reports = reports;
     }
 
+    /// Call it unless the node is alone, and so needs no elections.
+    void expectElections() {
+        invariants.forEach(invariant -> expectLine(invariant, false));
+    }
+
+    /// The check `commit` speaks for its own pattern, and a line of `starts` may need a restart.
+    private void expectLine(LogInvariant invariant, boolean isSeen) {
+        if (invariant.rule().isAboutElections() && invariant.rule() != LogInvariant.Rule.STARTS) {
+            String key = invariant.rule().name().toLowerCase(Locale.ROOT);
+            assertions.expect(
+                    "%s\"%s\" (%s)".formatted(LogInvariant.EXPECTATION, invariant.name(), key),
+                    isSeen);
+        }
+    }
+
+    /// The index in the latest line about an entry; -1 if there is none.
+    long lastIndex() {
+        return lastIndex;
+    }
+
+    void seenRunning(long nanos) {
+        runningNanos = nanos;
+    }
+
     void countStart() {
+        if (lifeHasTerm) {
+            unwritten.append(fact(runningNanos).put("event", "stopped")).append('\n');
+        }
+        lifeHasTerm = false;
         incarnation++;
     }
 
@@ -39,24 +97,18 @@ final class LoggedFacts {
     void read(String line, long nanos) {
         for (LogInvariant invariant : invariants) {
             MatchResult groups = reports.matcher.find(invariant.pattern(), line).orElse(null);
-            if (groups == null) {
+            if (groups == null || isPreVote(invariant, line)) {
                 continue;
             }
-            ObjectNode fact =
-                    JsonNodeFactory.instance
-                            .objectNode()
-                            .put("incarnation", Math.max(1, incarnation))
-                            .put("nanos", nanos)
-                            .put("line", NodeLog.shown(line));
+            ObjectNode fact = fact(nanos).put("line", NodeLog.shown(line));
             try {
-                if (invariant.rule() == LogInvariant.Rule.APPLIED) {
-                    addEntry(fact, invariant, groups);
+                if (invariant.rule().isAboutEntries()) {
+                    addEntry(fact, invariant, lastMatch(invariant.pattern(), groups, line));
+                    lastIndex = fact.path("index").asLong();
                 } else {
-                    String term =
-                            invariant.pattern().namedGroups().containsKey("term")
-                                    ? group(invariant, groups, "term")
-                                    : groups.group(1);
-                    fact.put("event", "role").put("role", "leader").put("term", number(term));
+                    addEvent(fact, invariant, groups);
+                    lifeHasTerm = true;
+                    expectLine(invariant, true);
                 }
                 unwritten.append(fact).append('\n');
             } catch (NumberFormatException | ArithmeticException e) {
@@ -65,6 +117,59 @@ final class LoggedFacts {
                                 .formatted(invariant.name()));
             }
         }
+    }
+
+    private ObjectNode fact(long nanos) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("incarnation", Math.max(1, incarnation))
+                .put("nanos", nanos);
+    }
+
+    /// If a torn line runs into the next one, only that one is whole.
+    private MatchResult lastMatch(Pattern pattern, MatchResult first, String line) {
+        int leadIn = Math.min(first.start(1), first.end()) - first.start();
+        if (leadIn < MIN_LEAD_IN) {
+            return first;
+        }
+        String plain = NodeLog.withoutColours(line);
+        int again = plain.lastIndexOf(first.group().substring(0, leadIn));
+        return again <= first.start()
+                ? first
+                : reports.matcher.find(pattern, plain.substring(again)).orElse(first);
+    }
+
+    private static boolean isPreVote(LogInvariant invariant, String line) {
+        return (invariant.rule() == LogInvariant.Rule.VOTES
+                        || invariant.rule() == LogInvariant.Rule.TERM)
+                && PRE_VOTE.matcher(line).find();
+    }
+
+    private void addEvent(ObjectNode fact, LogInvariant invariant, MatchResult groups) {
+        Map<String, Integer> names = invariant.pattern().namedGroups();
+        fact.put("term", number(groups.group(names.getOrDefault("term", 1))));
+        String candidate = group(invariant, groups, "candidate");
+        String role =
+                Objects.requireNonNullElse(group(invariant, groups, "role"), "")
+                        .toLowerCase(Locale.ROOT);
+        if (invariant.rule() == LogInvariant.Rule.LEADS) {
+            fact.put("event", "role").put("role", NodeEvent.Role.LEADER);
+        } else if (invariant.rule() == LogInvariant.Rule.VOTES) {
+            fact.put("event", "vote").put("vote", candidate == null ? node : vote(candidate));
+        } else if (invariant.rule() == LogInvariant.Rule.STARTS && candidate != null) {
+            fact.put("event", "started").put("vote", vote(candidate));
+        } else if (role.isEmpty() || role.contains(NodeEvent.Role.LEADER)) {
+            // A deposed leader may log its old role with the new term, so only `leads` makes a
+            // leader.
+            fact.put("event", "term");
+        } else {
+            fact.put("event", "role").put("role", role);
+        }
+    }
+
+    private static @Nullable String vote(String candidate) {
+        String bare = candidate.replaceAll("^[\\s\"']+|[\\s\"',;.]+$", "");
+        return NO_VOTE.matcher(bare).matches() ? null : bare;
     }
 
     private static void addEntry(ObjectNode fact, LogInvariant invariant, MatchResult groups) {
@@ -77,6 +182,9 @@ final class LoggedFacts {
                 .put("key", group(invariant, groups, "key"))
                 .put("value", group(invariant, groups, "value"))
                 .put("digest", group(invariant, groups, "state"));
+        if (invariant.rule() == LogInvariant.Rule.APPLIED_ONCE) {
+            fact.put("result", Applied.NO_DUPLICATE);
+        }
     }
 
     private static @Nullable String group(LogInvariant invariant, MatchResult groups, String name) {

@@ -188,6 +188,10 @@ final class NodeWatch implements AutoCloseable {
         return nodes.computeIfAbsent(node, Watched::new);
     }
 
+    long lastLoggedIndex(NodeId node) {
+        return of(node).facts.lastIndex();
+    }
+
     boolean hasEnded(NodeId node) {
         return of(node).ended;
     }
@@ -241,9 +245,14 @@ final class NodeWatch implements AutoCloseable {
             this.asserted = new AssertionFiles(spec.nodeDirectory(node), assertions, reports);
             this.facts =
                     new LoggedFacts(
+                            node.name(),
                             Explorable.of(spec.system()).invariants(),
                             spec.nodeDirectory(node),
-                            reports);
+                            reports,
+                            assertions);
+            if (spec.services().nodes().size() > 1) {
+                facts.expectElections();
+            }
         }
 
         /// From now on, a fault may end this node, or make it write failures to its log.
@@ -341,6 +350,9 @@ final class NodeWatch implements AutoCloseable {
             }
             host.fetchLog(node, dead || back || wholeLog);
             read(dead);
+            if (now != Life.DEAD) {
+                facts.seenRunning(System.nanoTime());
+            }
             host.companionLogs(node).forEach(this::readCompanionLog);
             asserted.readNew();
             if (back && !ended) {

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 
 /// A rule over the lines that the nodes log. A pattern takes a key and a value out of a line: the groups named `key` and `value`. Without
 /// names, the last group is the value and those before it are the key; but the only group of [Rule#ONE_VALUE] is its key. Where there is no
-/// value, it is the name of the node. [Rule#APPLIED] and [Rule#LEADS] have groups of their own.
+/// value, it is the name of the node. The other rules have groups of their own.
 public record LogInvariant(String name, Rule rule, Pattern pattern) {
     /// A record says under this text, followed by the quoted name, whether an invariant has matched any line.
     @Internal public static final String EXPECTATION = "a line for the invariant ";
@@ -29,8 +29,26 @@ public record LogInvariant(String name, Rule rule, Pattern pattern) {
         /// The node has applied the entry at the group `index` of a replicated log. The groups `entry`, `term`, `key`, `value` and
         /// `state` say which entry that was, and what state it led to. Runs get the check `commit`.
         APPLIED,
-        /// The node leads the group `term`, or the only group. Runs get the check `election`.
-        LEADS
+        /// The node leads the group `term`, or the only group. Runs get the check `election`, as with the next three.
+        LEADS,
+        /// The node's own term is now the group `term`, or the only group. An optional group `role` is shown in reports.
+        TERM,
+        /// The node votes in the group `term` for the group `candidate`, or for itself if there is none.
+        VOTES,
+        /// The node has started, and found the group `term` on its disk, with a vote for the optional group `candidate`.
+        STARTS,
+        /// As [#APPLIED], for a system that logs no write at two indexes.
+        APPLIED_ONCE;
+
+        @Internal
+        public boolean isAboutEntries() {
+            return this == APPLIED || this == APPLIED_ONCE;
+        }
+
+        @Internal
+        public boolean isAboutElections() {
+            return this == LEADS || this == TERM || this == VOTES || this == STARTS;
+        }
     }
 
     private static final List<String> GROUPS_OF_ENTRY =
@@ -42,15 +60,23 @@ public record LogInvariant(String name, Rule rule, Pattern pattern) {
     public LogInvariant {
         Set<String> names = pattern.namedGroups().keySet();
         int groups = pattern.matcher("").groupCount();
-        if (rule == Rule.APPLIED
+        if (rule.isAboutEntries()
                 && (!names.contains("index") || Collections.disjoint(names, GROUPS_OF_ENTRY))) {
             throw new IllegalArgumentException(
                     "the pattern needs the group index, and one of %s, as in  applied (?<index>\\d+): (?<entry>.*)"
                             .formatted(String.join(", ", GROUPS_OF_ENTRY)));
         }
-        if (rule == Rule.LEADS && groups != 1 && !names.contains("term")) {
+        if (rule.isAboutElections()
+                && !names.contains("term")
+                && (groups != 1 || names.contains("candidate") || names.contains("role"))) {
             throw new IllegalArgumentException(
-                    "the pattern needs a group for the term, as in  leads term (?<term>\\d+)");
+                    "the pattern needs a group for the term, as in  term (?<term>\\d+)");
+        }
+        if ((rule == Rule.VOTES || rule == Rule.STARTS)
+                && groups > 1
+                && !names.contains("candidate")) {
+            throw new IllegalArgumentException(
+                    "name the group of the vote candidate, as in  for (?<candidate>\\S+), and write other groups as (?:…)");
         }
         if (groups == 0
                 || (rule == Rule.NEVER_FALLS
@@ -66,8 +92,8 @@ public record LogInvariant(String name, Rule rule, Pattern pattern) {
     /// The check that judges its lines after the run; empty if they are judged as they come.
     public Optional<String> check() {
         return switch (rule) {
-            case APPLIED -> Optional.of("commit");
-            case LEADS -> Optional.of("election");
+            case APPLIED, APPLIED_ONCE -> Optional.of("commit");
+            case LEADS, TERM, VOTES, STARTS -> Optional.of("election");
             case ONE_VALUE, NEVER_FALLS -> Optional.empty();
         };
     }

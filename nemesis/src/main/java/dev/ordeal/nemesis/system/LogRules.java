@@ -82,7 +82,7 @@ public record LogRules(List<String> failures, List<String> allowed, List<String>
             return Pattern.compile(Pattern.quote(rule));
         }
         try {
-            return Pattern.compile(rule.substring(1, rule.length() - 1));
+            return TypedPattern.compile(rule.substring(1, rule.length() - 1));
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(
                     rule + " is no regular expression: " + e.getDescription(), e);

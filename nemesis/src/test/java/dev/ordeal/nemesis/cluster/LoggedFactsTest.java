@@ -15,6 +15,7 @@ import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.nemesis.system.LogInvariant.Rule;
+import dev.ordeal.nemesis.system.LogRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,10 +50,12 @@ final class LoggedFactsTest {
             Path directory = Files.createDirectory(folder.resolve(node));
             LoggedFacts facts =
                     new LoggedFacts(
+                            node,
                             INVARIANTS,
                             directory,
                             new FailureReports(
-                                    node, List.of(), Runnable::run, unchecked::add, flood -> {}));
+                                    node, List.of(), Runnable::run, unchecked::add, flood -> {}),
+                            new Assertions(new LogRules(List.of(), List.of())));
             facts.countStart();
             for (String line : log.split(",", -1)) {
                 if (line.strip().equals("restart")) {

@@ -199,6 +199,10 @@ final class DescriptionTest {
                         "ordeal.yaml:7: log must be a map, not \"FATAL\": write  log: {failures: [\"checksum mismatch\"]}"),
                 Arguments.of(
                         "links: proxy",
+                        "invariants: {raft: {leads: 'leads (?P<term>.+)', once: true}}",
+                        "ordeal.yaml:7: once belongs beside a pattern applied that has the group value"),
+                Arguments.of(
+                        "links: proxy",
                         "links: magic",
                         "ordeal.yaml:7: links must be one of direct, http-proxy, proxy, not \"magic\""),
                 Arguments.of(

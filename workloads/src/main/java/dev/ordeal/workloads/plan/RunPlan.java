@@ -293,6 +293,12 @@ public record RunPlan(
         return new RunPlan(merged, strikes, demands, finalReads(spec, demands, merged), episodes);
     }
 
+    /// A value that no planned operation writes, for the writes with which a run waits for followers.
+    @Internal
+    public static String valueAfterHealing(int number) {
+        return Texts.PLAIN.value(VALUES / 100 * 98 + number, 0);
+    }
+
     private static List<String> keys(RunSpec spec, Load load) {
         return IntStream.rangeClosed(1, spec.keys())
                 .mapToObj(number -> load.keys().key(spec.workload().key(number), number))

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Tries the planned demands, each through the next client, until the cluster has answered a change and a read. If the workload has
 /// no read, a change is enough.
@@ -29,6 +30,9 @@ final class Demands {
 
     private int nextClient;
 
+    /// The key of the change that the latest round has made; null if it has made none.
+    private @Nullable String changedKey;
+
     Demands(Workload workload, Clients clients, List<Operation> planned, boolean slowsDown) {
         this.workload = workload;
         this.clients = clients;
@@ -39,7 +43,12 @@ final class Demands {
     /// @param readsFirstUntilNanos until then, a key is changed only after it was read, because a change would hide that the key
     /// had lost its value. Afterwards, changes get their turn in a cluster that answers no reads.
     Round round(long beganNanos, long readsFirstUntilNanos) {
+        changedKey = null;
         return new Round(beganNanos, readsFirstUntilNanos);
+    }
+
+    Optional<String> changedKey() {
+        return Optional.ofNullable(changedKey);
     }
 
     /// Whether enough demands are left for another round of faults. If none remained for the end, a healthy cluster would show no progress.
@@ -150,6 +159,7 @@ final class Demands {
                 answeredReads.add(operation);
             } else {
                 isChanged = true;
+                changedKey = workload.keys(operation).getFirst();
             }
         }
     }

@@ -118,7 +118,8 @@ final class Healing {
                         ? skipReads()
                         : compareVersions()
                                 .thenCompose(compared -> awaitProgress())
-                                .thenCompose(healed -> readBack());
+                                .thenCompose(healed -> awaitFollowers())
+                                .thenCompose(caughtUp -> readBack());
         return reads.thenCompose(
                         read -> probes == null ? completedFuture(null) : probes.probeKeys())
                 .thenCompose(read -> agree(scheduler.nanos() + healingNanos));
@@ -153,6 +154,15 @@ final class Healing {
                 .awaitAnswers(polling.patience(healingNanos))
                 .thenCompose(answered ->
                         answered || probes == null ? completedFuture(null) : probes.awaitKinds());
+    }
+
+    private CompletableFuture<Void> awaitFollowers() {
+        String key = readiness.changedKey().orElse(null);
+        if (key == null || !CatchUp.isNeeded(scenario, cluster)) {
+            return completedFuture(null);
+        }
+        alsoRead(key);
+        return new CatchUp(workload, cluster, clients, key).run(healingNanos);
     }
 
     private CompletableFuture<Void> skipReads() {

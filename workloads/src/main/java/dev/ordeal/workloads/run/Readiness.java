@@ -15,6 +15,7 @@ import dev.ordeal.workloads.workload.Workload;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
@@ -179,6 +180,11 @@ final class Readiness {
         return templates == null
                 ? demand(isOver, healingNanos() / 2, /* afterFaults= */ true)
                 : polling.until(isOver, templates::advanceDrivers);
+    }
+
+    /// The key on which [#awaitAnswers] has tried a change with success. For the user's own operations it is the first.
+    Optional<String> changedKey() {
+        return workload.own().isPresent() ? Optional.of(workload.key(1)) : demands.changedKey();
     }
 
     /// @param readsFirstNanos for how long a key is changed only after it was read

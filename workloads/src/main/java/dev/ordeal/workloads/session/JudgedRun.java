@@ -14,6 +14,7 @@ import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.reach.Goal;
@@ -148,6 +149,9 @@ public record JudgedRun(
             Folders.write(page, HtmlReport.of(reported));
         }
         List<String> remarks = remarks(directory, facts, run.history());
+        if (judgement.violated().isEmpty() && isUsersReplicatedStore(directory, run)) {
+            remarks.addAll(run.facts().hints());
+        }
         String text =
                 reported.text() + remarks.stream().map(JudgedRun::noteLine).collect(joining());
         return new JudgedRun(
@@ -160,6 +164,15 @@ public record JudgedRun(
                 judgement.violated().isEmpty() ? text : reported.brief(),
                 reported.story(),
                 directory.report());
+    }
+
+    private static boolean isUsersReplicatedStore(RunDirectory directory, RunRecord run) {
+        return directory.facts().nodes() > 1
+                && (!run.logged().isEmpty()
+                        || run.history().nemesis(LeaderSeen.class).findAny().isPresent())
+                && RunOrigin.in(directory.path())
+                        .filter(origin -> !origin.description().isEmpty())
+                        .isPresent();
     }
 
     /// The notes that the text of the report does not have.

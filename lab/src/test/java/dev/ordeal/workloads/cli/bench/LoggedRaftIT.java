@@ -10,13 +10,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The Raft server in C gets the checks `commit` and `election` from two lines of its log.
+/// The Raft server in C gets the checks `commit` and `election` from lines of its log.
 final class LoggedRaftIT {
     private static final String INVARIANTS =
             """
             invariants:
-              one log: {applied: 'applies (?<index>\\d+) of term (?<term>\\d+): (?<key>\\w*)=(?<value>.*)'}
+              one log: {applied: 'applies (?<index>\\d+) of term (?<term>\\d+): (?<key>[^=]*)=(?<value>.*)', once: true}
               one leader: {leads: 'leads in term (\\d+)'}
+              own vote: {votes: 'campaigns in term (\\d+)'}
+              elections:
+                term: '(?:starts|steps down) in term (\\d+)'
+                votes: 'votes for (?P<candidate>\\w+) in term (?P<term>\\d+)'
+                starts: 'recovers term (?<term>\\d+) and its vote for (?<candidate>\\w+)'
             """;
 
     @TempDir private Path folder;
@@ -44,6 +49,13 @@ final class LoggedRaftIT {
         assertThat(NewJvm.ordeal(folder, List.of("check", "results/latest")))
                 .contains("nodes/n2/logged.jsonl is missing")
                 .endsWith("exit code 2");
+    }
+
+    @Test
+    void aForgottenVoteShowsAtTheNextStart() throws Exception {
+        assertThat(run("vote-not-saved"))
+                .contains("a node forgot its vote in a restart")
+                .endsWith("exit code 1");
     }
 
     @Test
