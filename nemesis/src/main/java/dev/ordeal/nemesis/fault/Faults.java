@@ -4,6 +4,7 @@ import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.nemesis.Closest;
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
@@ -20,6 +21,9 @@ import java.util.stream.Stream;
 
 /// The list of faults: ours, in this order, and those of other jars.
 public final class Faults {
+    /// For callers that do not know yet how many nodes the run has.
+    private static final Services ANY_NUMBERED = Services.numbered(9, List.of());
+
     private static final List<Fault> ALL = Stream.concat(ours(), others()).toList();
 
     private Faults() {}
@@ -83,15 +87,16 @@ public final class Faults {
 
     /// Reads the faults for a system. If its nodes report no leader, a kind leaves out the variants that aim at the leader.
     public static List<Fault> parse(String text, TestedSystem system) {
+        Services usual = system.services(system.usualNodes());
         return parse(
                 text,
                 fault -> system instanceof Leadership || !fault.aimsAtTheLeader(),
-                system.services(system.usualNodes()));
+                usual.areNamed() ? usual : ANY_NUMBERED);
     }
 
     /// A kind stands for its variants that are possible. If none is, it stands for all, and the cluster refuses them with a reason.
     public static List<Fault> parse(String text, Predicate<Fault> isPossible) {
-        return parse(text, isPossible, Services.numbered(0, List.of()));
+        return parse(text, isPossible, ANY_NUMBERED);
     }
 
     /// The same for a system with these services. The last word may name one of them, or one of their nodes: `pause:api`, `kill:all:api`.
@@ -104,7 +109,9 @@ public final class Faults {
             String typed = item.strip();
             List<String> words = List.of(typed.split("[: ]+", -1));
             List<Fault> meant = variants(words);
-            if (meant.isEmpty() && words.size() > 1 && services.areNamed()) {
+            if (meant.isEmpty()
+                    && words.size() > 1
+                    && (services.areNamed() || words.getLast().matches("n\\d+"))) {
                 meant =
                         atService(
                                 variants(words.subList(0, words.size() - 1)),
@@ -176,6 +183,10 @@ public final class Faults {
         if (kind.equals(Upgrade.KIND)) {
             throw new IllegalArgumentException(
                     "upgrade has the variants rolling, all and rollback, and replaces every service that has changed");
+        }
+        if (!services.areNamed() && !services.nodes().contains(new NodeId(name))) {
+            throw new IllegalArgumentException(
+                    "there is no node %s, only %s".formatted(name, services.nodes()));
         }
         if (Service.nodesNamed(name, services.nodes()).isEmpty()) {
             throw new IllegalArgumentException(

@@ -61,4 +61,15 @@ final class AtServiceTest {
         assertThat(parse("kill:api,clock:api_db"))
                 .allSatisfy(fault -> assertThat(Faults.named(fault.text())).isEqualTo(fault));
     }
+
+    @Test
+    void aNumberedNodeCanBeNamed() {
+        Services three = Services.numbered(3, List.of());
+
+        assertThat(Faults.parse("kill:one:n3", fault -> true, three))
+                .extracting(Fault::text)
+                .containsExactly("kill one:n3");
+        assertThatThrownBy(() -> Faults.parse("kill:n4", fault -> true, three))
+                .hasMessage("there is no node n4, only [n1, n2, n3]");
+    }
 }

@@ -462,7 +462,11 @@ public final class RunCommand extends OrdealCommand {
         return WrongArgument.ifRefused(() -> {
             ClusterKind kind = cluster(systemName, tested);
             TestedSystem running = kind.running(tested);
-            Services services = running.services(running.usualNodes());
+            Services services =
+                    running.services(
+                            nodes == null
+                                    ? running.usualNodes()
+                                    : Math.clamp(nodes, 1, Services.MOST_NODES));
             List<Fault> possible =
                     possible(kind, systemName, Faults.parse(faults, fault -> true, services));
             RunSpec calm =
