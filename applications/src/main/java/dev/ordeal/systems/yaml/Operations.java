@@ -189,6 +189,10 @@ final class Operations {
                         missing.contains(Operation.CAS)
                                 ? "; if the system has no cas, add  lacks: [cas]"
                                 : "";
+                if (missing.contains(Operation.READ)) {
+                    otherwise +=
+                            "; if it has no reads, remove claims, and run the workload operations with an applied pattern under invariants";
+                }
                 file.problem(
                         "claims",
                         "%s needs %s under operations%s"

@@ -157,8 +157,15 @@ public final class ErrorWarnings {
             advice =
                     ". A client may have lost its session: if it should log in again then, add  expired: [%s]  under http"
                             .formatted(error.status());
+        } else if (!takesChecks && error.status() / 100 == 3) {
+            advice = ". To follow it to the leader, add  redirects: 2  to the operation";
+        } else if (!takesChecks && error.status() == 404) {
+            advice = ". If that means that the key has no value, add  absent: [404]  to the read";
         } else if (error.status() > 0 && error.status() < 500 && error.step() != Responses.LOGIN) {
-            advice = ". If that is a regular answer, list it under ok or refused";
+            advice =
+                    takesChecks
+                            ? ". If that is a regular answer, list it under ok or refused, or under fail if it is an error without effect"
+                            : ". If such a request never takes effect, as at a node that does not lead, list it under fail";
         }
         return takesChecks && wasWithoutFault
                 ? advice
