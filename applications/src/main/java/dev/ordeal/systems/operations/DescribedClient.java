@@ -81,9 +81,14 @@ public final class DescribedClient implements ReportingClient {
                                 SerialMarks.of(operation)
                                         .selectFrom(Objects.requireNonNull(described.call())),
                                 invocation);
-        return described.isBuiltIn()
-                ? BuiltIn.answer(operation, completion, described.hasResult())
-                : completion;
+        if (!described.isBuiltIn()) {
+            return completion;
+        }
+        Completion answer = BuiltIn.answer(operation, completion, described.hasResult());
+        if (completion instanceof Completion.Ok && answer instanceof Completion.Unknown) {
+            log.noteUnreadable();
+        }
+        return answer;
     }
 
     @Override
@@ -153,7 +158,9 @@ public final class DescribedClient implements ReportingClient {
         if (session == null) {
             return call instanceof SqlCall statements
                     ? execute(statements, invocation, invocation.deadline)
-                    : ((HttpCall) call).send(http, variables, invocation.deadline, invocation.log);
+                    : ((HttpCall) call)
+                            .withPointers(variables)
+                            .send(http, variables, invocation.deadline, invocation.log);
         }
         Operation operation = invocation.operation;
         Duration timeout = invocation.timeout;

@@ -1,5 +1,6 @@
 package dev.ordeal.systems.operations;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +19,18 @@ public record Flow(List<Step> steps) implements Call {
     public record Step(HttpCall call, Map<String, Keep> keep, boolean changes, Twice twice) {
         Step once() {
             return new Step(call, keep, changes, Twice.NEVER);
+        }
+
+        Step withPointers(Variables variables) {
+            Map<String, Keep> filled = new LinkedHashMap<>(keep);
+            filled.computeIfPresent(
+                    RESULT,
+                    (name, result) ->
+                            new Keep(
+                                    result.source(),
+                                    variables.fillPointer(result.place()),
+                                    result.pattern()));
+            return new Step(call.withPointers(variables), filled, changes, twice);
         }
 
         boolean selectsResult() {

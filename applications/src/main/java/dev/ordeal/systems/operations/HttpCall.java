@@ -67,7 +67,32 @@ public record HttpCall(
                                 headers.values().toString(),
                                 credentials,
                                 body.texts(),
+                                reading.result,
+                                reading.version,
                                 polling == null ? "" : polling.until().values().toString())));
+    }
+
+    /// The same call with the placeholders in the pointer of its result filled.
+    HttpCall withPointers(Variables variables) {
+        Reading filled =
+                new Reading(
+                        variables.fillPointer(reading.result),
+                        reading.isBase64,
+                        reading.version,
+                        reading.dialect,
+                        reading.expectsWholeList);
+        return new HttpCall(method, path, headers, credentials, body, statuses, filled, following);
+    }
+
+    /// Whether the response is listed as a success, but lacks what the description takes from it.
+    boolean cannotRead(Reply reply) {
+        HttpSession.Response response = reply.response();
+        return reply.outcome() instanceof Completion.Unknown
+                && reply.errorKind() == ErrorKind.UNEXPECTED_RESPONSE
+                && following.polling() == null
+                && following.pages() == null
+                && response != null
+                && isListedAsOk(response);
     }
 
     /// Whether it promises to change nothing.
@@ -105,6 +130,9 @@ public record HttpCall(
             reply = Reply.of(e);
         }
         reply.decide(log);
+        if (cannotRead(reply)) {
+            log.noteUnreadable();
+        }
         return reply.outcome();
     }
 
@@ -236,7 +264,9 @@ public record HttpCall(
                     Variables.VERSION,
                     reading.version.startsWith("/")
                             ? Variables.JSON.convertValue(
-                                    parsed(response.body()).at(reading.version), Object.class)
+                                    parsed(response.body())
+                                            .at(variables.fillPointer(reading.version)),
+                                    Object.class)
                             : response.headers().get(reading.version));
         }
     }

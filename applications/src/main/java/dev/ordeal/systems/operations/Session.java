@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// The cookies and the log-in of one client. Its processes use it one after the other, each on its own thread.
 final class Session {
@@ -17,6 +18,9 @@ final class Session {
 
     /// The steps that may have taken effect in an earlier log-in, such as a sign-up.
     final Set<String> stepsSent = ConcurrentHashMap.newKeySet();
+
+    /// The last `{request_number}` of this client.
+    final AtomicLong requestNumber = new AtomicLong();
 
     volatile boolean isLoggedIn;
 

@@ -64,6 +64,9 @@ final class SessionClient {
                         : !variables.areOfSetup();
         Optional<String> failure = needsLogin ? login(timeout, log).ensure() : Optional.empty();
         variables.put(Variables.CLIENT, session.client);
+        if (needed.contains(Variables.REQUEST_NUMBER)) {
+            variables.put(Variables.REQUEST_NUMBER, session.requestNumber.incrementAndGet());
+        }
         sessions.addValues(operation, variables);
         session.values.forEach(variables::put);
         if (sessions.log != null && call instanceof SqlCall statements) {

@@ -22,7 +22,8 @@ public record Statuses(List<Rule> rules) {
     /// The meaning of some responses.
     ///
     /// @param status `404` or `4xx`
-    /// @param text that the body contains, whatever its white space; or a path that the `Location` of a redirect contains
+    /// @param text that the body contains, whatever its white space; or a path that the `Location` of a redirect contains.
+    /// A body that is certainly empty counts as `""`
     public record Rule(String status, String text, Meaning meaning) {
         /// Reads `409`, `4xx` or `200 false`; empty if it is none of these.
         public static Optional<Rule> parse(String typed, Meaning meaning) {
@@ -44,7 +45,11 @@ public record Statuses(List<Rule> rules) {
             if (isOfRedirect() && response.headers().containsKey("Location")) {
                 return redirectsToText(response);
             }
-            return compact(response.body()).contains(text);
+            boolean isEmpty =
+                    response.body().isBlank()
+                            && response.undecodable().isEmpty()
+                            && !response.isCloseDelimited();
+            return compact(isEmpty ? "\"\"" : response.body()).contains(text);
         }
 
         private boolean redirectsToText(HttpSession.Response response) {

@@ -44,7 +44,7 @@ record StepSender(
         try {
             copies =
                     send(
-                            new Sending(step, number, 1),
+                            new Sending(step.withPointers(variables), number, 1),
                             firstHop(step.call(), variables),
                             variables,
                             copy);
@@ -52,7 +52,11 @@ record StepSender(
             var unused = log.sent(number, 1);
             copies = List.of(Reply.of(e));
         }
-        Reply.deciding(copies).decide(log);
+        Reply deciding = Reply.deciding(copies);
+        deciding.decide(log);
+        if (step.call().cannotRead(deciding)) {
+            log.noteUnreadable();
+        }
         return copies;
     }
 

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// needs no escapes; `{{name}}` is the text `{name}`.
 public final class Variables {
     public static final String CLIENT = "client";
+    public static final String REQUEST_NUMBER = "request_number";
     public static final String EXPECTED = "expected";
     public static final String VERSION = "version";
     public static final String UUID = "uuid";
@@ -125,6 +126,11 @@ public final class Variables {
                                 found.group("name") == null
                                         ? found.group("plain")
                                         : written.apply(value(found))));
+    }
+
+    /// Fills a JSON pointer, with the escapes of RFC 6901.
+    String fillPointer(String pointer) {
+        return fill(pointer, value -> text(value).replace("~", "~0").replace("/", "~1"));
     }
 
     /// Fills all texts of a JSON value. One that is only a placeholder gets the type of its value.

@@ -95,8 +95,20 @@ record CallReader(
 
     /// Adds a problem for each part of a request that has an unknown placeholder.
     static void requireKnown(Section request, String name, Collection<String> variables) {
-        Stream.of("http", "headers", "basic_auth", "body", "form", "multipart", "graphql", "until")
+        Stream.of(
+                        "http",
+                        "headers",
+                        "basic_auth",
+                        "body",
+                        "form",
+                        "multipart",
+                        "graphql",
+                        "until",
+                        "result",
+                        "version")
                 .filter(request::has)
+                // As a map, result may have a regular expression, whose braces are no placeholders.
+                .filter(key -> !(key.equals("result") && request.isMap(key)))
                 .forEach(key ->
                         whyUnknown(
                                         placeholdersIn(request.json(key).orElseThrow(), key),

@@ -88,7 +88,8 @@ final class SessionReader {
         }
         common = commonHeaders(http);
         Set<String> variables =
-                new LinkedHashSet<>(List.of("key", OwnLoad.VALUE, Variables.CLIENT));
+                new LinkedHashSet<>(
+                        List.of("key", OwnLoad.VALUE, Variables.CLIENT, Variables.REQUEST_NUMBER));
         variables.addAll(keptBy(keptByOperation.keySet()));
         environment = RequestEnvironment.read(file, http, here);
         variables.addAll(environment.keySet());
@@ -154,6 +155,7 @@ final class SessionReader {
         }
         if (!preparesSession) {
             variables.addAll(keyValues(name));
+            variables.add(Variables.REQUEST_NUMBER);
         }
         return new CallReader(
                 name,
@@ -172,6 +174,7 @@ final class SessionReader {
                 || calls(operations)
                         .anyMatch(call ->
                                 call instanceof Flow
+                                        || call.variables().contains(Variables.REQUEST_NUMBER)
                                         || (call instanceof HttpCall request
                                                 && !request.isSingleRequest()));
     }

@@ -20,6 +20,12 @@ public interface Connection extends AutoCloseable {
         return Responses.NONE;
     }
 
+    /// Whether the last [#call] got [a response that its description cannot read][ResponseLog#noteUnreadable].
+    @Internal
+    default boolean hasUnreadableAnswer() {
+        return false;
+    }
+
     /// Sends a change of this process again, under its `first` name on another connection. Completes like [#call]. Returns false if nothing
     /// was sent, because the system would not recognize the repetition.
     default boolean repeat(

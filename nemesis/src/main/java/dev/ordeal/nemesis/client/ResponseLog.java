@@ -17,6 +17,7 @@ public final class ResponseLog {
     private String nextPage = "";
     private String missingCursor = "";
     private @Nullable ErrorKind errorKind;
+    private boolean isUnreadable;
 
     /// Notes a request, on which the outcome now rests. Returns its number.
     ///
@@ -25,6 +26,7 @@ public final class ResponseLog {
         all.add(new Responses.Response(step, copy, 0));
         decidedBy(0, 0, "");
         errorKind = null;
+        isUnreadable = false;
         return all.size() - 1;
     }
 
@@ -46,6 +48,15 @@ public final class ResponseLog {
 
     public synchronized void failedWith(ErrorKind kind) {
         errorKind = kind;
+    }
+
+    /// Notes that the last response was a success in which the description found no result.
+    public synchronized void noteUnreadable() {
+        isUnreadable = true;
+    }
+
+    public synchronized boolean isUnreadable() {
+        return isUnreadable;
     }
 
     /// The responses so far. Only an operation that has failed or is unknown has a kind of error.

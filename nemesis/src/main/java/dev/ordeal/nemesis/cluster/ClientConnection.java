@@ -98,6 +98,12 @@ final class ClientConnection implements Connection {
         return ofCall == null ? Responses.NONE : ofCall.responses(outcome);
     }
 
+    @Override
+    public boolean hasUnreadableAnswer() {
+        ResponseLog ofCall = log;
+        return ofCall != null && ofCall.isUnreadable();
+    }
+
     /// A client that does not know whether the system recognizes the repetition sends nothing, and the outcome is unknown.
     @Override
     public boolean repeat(

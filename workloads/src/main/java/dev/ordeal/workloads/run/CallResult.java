@@ -5,10 +5,21 @@ import dev.ordeal.checker.history.Responses;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// How an operation ended: its outcome, and the application's responses.
 record CallResult(Completion completion, Responses responses) {
+    private static final Pattern NOT_LEADER =
+            Pattern.compile(
+                    "(?i)(\\bno|not|isn't).{0,5}(leader|primary|master)|to.?leader|wrong.?leader|leadership");
+
+    /// Whether the error says that the node does not lead, in one of the usual wordings.
+    boolean saysNotLeader() {
+        String error = error();
+        return error != null && NOT_LEADER.matcher(error).find();
+    }
+
     /// Also a flow that was refused halfway has got a regular answer.
     boolean isAnswerIn(Workload workload) {
         return workload.isAnswer(completion) || responses.errorKind() == ErrorKind.REFUSED_HALFWAY;

@@ -70,7 +70,12 @@ final class ClientSlot implements AutoCloseable {
         return connection == null ? Responses.NONE : connection.responses(outcome);
     }
 
-    void end(Completion completion) {
+    /// Call it before [#end].
+boolean hasUnreadableAnswer() {
+return connection != null && connection.hasUnreadableAnswer();
+}
+
+void end(Completion completion) {
         busy = false;
         if (!Retries.isCertain(completion)) {
             process += clients;

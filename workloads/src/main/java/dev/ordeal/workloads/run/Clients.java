@@ -8,12 +8,14 @@ import dev.ordeal.nemesis.client.DeepResults;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Retry;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.workload.LastSeen;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
@@ -80,6 +82,7 @@ final class Clients implements AutoCloseable {
     private long failuresSinceAnswer;
     private boolean closed;
     private @Nullable Duration longTimeout;
+private @Nullable UnreadableAnswers unreadable;
 
     Clients(RunSpec spec, Cluster cluster, Recorder recorder) {
         this(spec, cluster, recorder, List.of(), 0, /* reachesEveryNode= */ false);
@@ -139,7 +142,16 @@ final class Clients implements AutoCloseable {
         }
     }
 
-    /// The first [client of episodes][#ofEpisode] that the load does not use. An upgrade has one such client for each node.
+    /// Turns on what the clients of a described system do since version 9 of plans.
+void adaptToAnswers(Scenario scenario) {
+if (scenario.rules().predates(9) || cluster.sessions().isEmpty()) {
+return;
+}
+boolean isBuiltIn = spec.workload().own().isEmpty();
+unreadable = isBuiltIn ? new UnreadableAnswers() : null;
+}
+
+/// The first [client of episodes][#ofEpisode] that the load does not use. An upgrade has one such client for each node.
     int firstSpareClient() {
         return Math.ceilDiv(shared, nodes.size());
     }
@@ -351,7 +363,10 @@ final class Clients implements AutoCloseable {
             recorder.roles.noteAcknowledged(call.operation.f(), call.beganNanos, scheduler.nanos());
         }
         recorder.complete(call.process, call.operation, result);
-        call.slot.end(completion);
+        if (unreadable != null) {
+unreadable.judge(call.operation, result, call.slot.hasUnreadableAnswer(), recorder.wasDisturbed()).ifPresent(this::endRun);
+}
+call.slot.end(completion);
         if (completion instanceof Completion.Failed) {
             call.slot.pause();
             var unused = scheduler.after(pauseAfterFailureNanos(), call.slot::resume);
@@ -367,7 +382,11 @@ final class Clients implements AutoCloseable {
         }
     }
 
-    private void readBack(LeaseProbe.ReadBack due) {
+    private void endRun(String mistake) {
+var unused = scheduler.after(0, () -> { throw new ClusterException(mistake); });
+}
+
+private void readBack(LeaseProbe.ReadBack due) {
         Optional<ClientSlot> client = freeAt(due.node());
         Optional<Operation> read =
                 spec.workload().keys(due.change()).stream()

@@ -66,6 +66,7 @@ final class Recorder {
     private final @Nullable Goal goal;
 
     private @Nullable String leader;
+    private boolean wasDisturbed;
     private boolean recordsOperations = true;
     private boolean hasLegacyFlows;
     private RunPhase phase = RunPhase.START;
@@ -178,7 +179,13 @@ final class Recorder {
         }
     }
 
+    /// Whether a fault has begun or a node has failed so far.
+    boolean wasDisturbed() {
+        return wasDisturbed;
+    }
+
     private void nemesis(NemesisEvent event) {
+        wasDisturbed |= event instanceof NemesisEvent.NodeFailed;
         if (event instanceof NemesisEvent.LeaderSeen seen) {
             leader = seen.leader();
         }
@@ -281,6 +288,7 @@ final class Recorder {
 
     /// @param currentLeader if the strike has just asked for it; otherwise the last one that was seen counts
     void began(Strike strike, Course course, @Nullable NodeId currentLeader) {
+        wasDisturbed = true;
         NodeId named = currentLeader == null && leader != null ? new NodeId(leader) : currentLeader;
         boolean hitsLeader =
                 (currentLeader != null && strike.fault().aimsAtTheLeader())
@@ -299,6 +307,7 @@ final class Recorder {
     }
 
     void struck(Strike strike, Injection injection) {
+        wasDisturbed = true;
         var cut = directions(injection instanceof Injection.Cut it ? it.links() : Set.of());
         var impaired =
                 directions(injection instanceof Injection.Impaired it ? it.links() : Set.of());

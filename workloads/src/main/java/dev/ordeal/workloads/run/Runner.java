@@ -197,6 +197,7 @@ public final class Runner {
             cluster.watchWrites();
         }
         clients.beginSessions(plan);
+        clients.adaptToAnswers(scenario);
         return orCut(
                 cluster.start()
                         .thenRun(leaders::start)
