@@ -4,26 +4,27 @@ import dev.ordeal.checker.history.Responses;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Connection;
-import java.util.function.LongFunction;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/// One client. It has at most one open operation. It is connected to the same node for the whole run, so that an isolated leader
-/// still has clients.
+/// One client. It has at most one open operation. It stays with its node, unless it [follows the leader][LeaderSeekers].
 ///
 /// After a failed operation or an unknown outcome it gets a new process number and a new connection. After an unknown outcome,
 /// the operation of the old process stays open for ever, as in Jepsen. After a failure, the session of the old process could have
 /// a gap at its start.
 final class ClientSlot implements AutoCloseable {
     private final int clients;
-    private final NodeId node;
-    private final LongFunction<Connection> connect;
+    private final NodeId home;
+    private final BiFunction<NodeId, Long, Connection> connect;
+    private NodeId node;
     private long process;
     private @Nullable Connection connection;
     private boolean busy;
     private boolean paused;
 
-    /// @param connect opens a connection to the node for a process
-    ClientSlot(int slot, int clients, NodeId node, LongFunction<Connection> connect) {
+    /// @param connect opens a connection to a node for a process
+    ClientSlot(int slot, int clients, NodeId node, BiFunction<NodeId, Long, Connection> connect) {
+        this.home = node;
         this.process = slot;
         this.clients = clients;
         this.node = node;
@@ -32,6 +33,20 @@ final class ClientSlot implements AutoCloseable {
 
     NodeId node() {
         return node;
+    }
+
+    /// The node with which it began.
+    NodeId home() {
+        return home;
+    }
+
+    /// Call it between operations. A process of the history never changes its node.
+    void moveTo(NodeId other) {
+        if (connection != null) {
+            process += clients;
+            close();
+        }
+        node = other;
     }
 
     long process() {
@@ -59,7 +74,7 @@ final class ClientSlot implements AutoCloseable {
         busy = true;
         Connection open = connection;
         if (open == null) {
-            open = connect.apply(process);
+            open = connect.apply(node, process);
             connection = open;
         }
         return open;
@@ -71,11 +86,11 @@ final class ClientSlot implements AutoCloseable {
     }
 
     /// Call it before [#end].
-boolean hasUnreadableAnswer() {
-return connection != null && connection.hasUnreadableAnswer();
-}
+    boolean hasUnreadableAnswer() {
+        return connection != null && connection.hasUnreadableAnswer();
+    }
 
-void end(Completion completion) {
+    void end(Completion completion) {
         busy = false;
         if (!Retries.isCertain(completion)) {
             process += clients;

@@ -82,7 +82,8 @@ final class Clients implements AutoCloseable {
     private long failuresSinceAnswer;
     private boolean closed;
     private @Nullable Duration longTimeout;
-private @Nullable UnreadableAnswers unreadable;
+    private @Nullable UnreadableAnswers unreadable;
+    private @Nullable LeaderSeekers seekers;
 
     Clients(RunSpec spec, Cluster cluster, Recorder recorder) {
         this(spec, cluster, recorder, List.of(), 0, /* reachesEveryNode= */ false);
@@ -138,20 +139,31 @@ private @Nullable UnreadableAnswers unreadable;
         count = Math.max(count, rows * nodes.size());
         for (int slot = 0; slot < count; slot++) {
             NodeId node = nodes.get(slot % nodes.size());
-            slots.add(new ClientSlot(slot, count, node, it -> cluster.connect(node, it)));
+            slots.add(new ClientSlot(slot, count, node, cluster::connect));
         }
     }
 
     /// Turns on what the clients of a described system do since version 9 of plans.
-void adaptToAnswers(Scenario scenario) {
-if (scenario.rules().predates(9) || cluster.sessions().isEmpty()) {
-return;
-}
-boolean isBuiltIn = spec.workload().own().isEmpty();
-unreadable = isBuiltIn ? new UnreadableAnswers() : null;
-}
+    void adaptToAnswers(Scenario scenario) {
+        if (scenario.rules().predates(9) || cluster.sessions().isEmpty()) {
+            return;
+        }
+        boolean isBuiltIn = spec.workload().own().isEmpty();
+        unreadable = isBuiltIn ? new UnreadableAnswers() : null;
+        // A log-in, an episode and a test command belong to their node.
+        boolean mayMove =
+                isBuiltIn
+                        || (cluster.tellsLeaders()
+                                && spec.workload().name().equals(OwnLoad.OPERATIONS)
+                                && scenario.plan().episodes().isEmpty()
+                                && !cluster.sessions().orElseThrow().hasAccounts());
+        seekers =
+                mayMove && spec.versionComparison().isEmpty()
+                        ? new LeaderSeekers(slots.subList(0, regular), nodes.size())
+                        : null;
+    }
 
-/// The first [client of episodes][#ofEpisode] that the load does not use. An upgrade has one such client for each node.
+    /// The first [client of episodes][#ofEpisode] that the load does not use. An upgrade has one such client for each node.
     int firstSpareClient() {
         return Math.ceilDiv(shared, nodes.size());
     }
@@ -364,9 +376,18 @@ unreadable = isBuiltIn ? new UnreadableAnswers() : null;
         }
         recorder.complete(call.process, call.operation, result);
         if (unreadable != null) {
-unreadable.judge(call.operation, result, call.slot.hasUnreadableAnswer(), recorder.wasDisturbed()).ifPresent(this::endRun);
-}
-call.slot.end(completion);
+            unreadable
+                    .judge(
+                            call.operation,
+                            result,
+                            call.slot.hasUnreadableAnswer(),
+                            recorder.wasDisturbed())
+                    .ifPresent(this::endRun);
+        }
+        call.slot.end(completion);
+        if (seekers != null) {
+            seekers.noteResult(call.slot, call.operation, result);
+        }
         if (completion instanceof Completion.Failed) {
             call.slot.pause();
             var unused = scheduler.after(pauseAfterFailureNanos(), call.slot::resume);
@@ -383,10 +404,15 @@ call.slot.end(completion);
     }
 
     private void endRun(String mistake) {
-var unused = scheduler.after(0, () -> { throw new ClusterException(mistake); });
-}
+        var unused =
+                scheduler.after(
+                        0,
+                        () -> {
+                            throw new ClusterException(mistake);
+                        });
+    }
 
-private void readBack(LeaseProbe.ReadBack due) {
+    private void readBack(LeaseProbe.ReadBack due) {
         Optional<ClientSlot> client = freeAt(due.node());
         Optional<Operation> read =
                 spec.workload().keys(due.change()).stream()

@@ -46,6 +46,9 @@ public final class Trial {
     /// A server may log an error after it has sent the response.
     private static final Duration LOGGING = Duration.ofMillis(200);
 
+    /// How long all nodes of a replicated system may turn requests away, because they are still electing a leader.
+    private static final Duration FIRST_ELECTION = Duration.ofSeconds(10);
+
     /// What a trial has shown.
     ///
     /// @param failure why it ended early; empty if it did not
@@ -65,6 +68,11 @@ public final class Trial {
     private final Transcript transcript = new Transcript();
     private final List<TriedCheck> checks = new ArrayList<>();
 
+    /// The client whose node has answered last.
+    private int preferredClient;
+
+    private long electedByNanos;
+
     public Trial(Scenario plan, Cluster cluster, EventLoop loop) {
         this.plan = plan;
         this.workload = plan.spec().workload();
@@ -82,6 +90,7 @@ public final class Trial {
             cluster.sessions().orElseThrow().transcribeTo(transcript);
             clients.beginSessions(plan.plan());
             loop.runUntil(cluster.start());
+            electedByNanos = loop.nanos() + FIRST_ELECTION.toNanos();
             sendAll();
         } catch (ClusterException e) {
             failure = String.valueOf(e.getMessage());
@@ -206,11 +215,54 @@ public final class Trial {
     }
 
     private Completion send(Operation operation) {
+        boolean isReplicated =
+                cluster.clientNodes().size() > 1
+                        && (workload.own().isEmpty() || cluster.tellsLeaders());
+        if (!isReplicated) {
+            return send(operation, clientFor(0, operation)).completion();
+        }
+        CallResult result = sendToEachNode(operation);
+        while (mayTryElsewhere(result) && loop.nanos() < electedByNanos) {
+            sleep(START_RETRY);
+            result = sendToEachNode(operation);
+        }
+        return result.completion();
+    }
+
+    /// Stops at the first node that answers. The transcript has the last attempt, and the errors of the others.
+    private CallResult sendToEachNode(Operation operation) {
+        List<String> errors = new ArrayList<>();
+        while (true) {
+            ClientSlot client = clientFor(preferredClient, operation);
+            CallResult result = send(operation, client);
+            if (!mayTryElsewhere(result) || errors.size() == cluster.clientNodes().size() - 1) {
+                if (!errors.isEmpty()) {
+                    errors.addFirst("that was at %s, after:".formatted(client.node()));
+                    transcript.amendLast(errors, /* isOptional= */ false);
+                }
+                return result;
+            }
+            errors.add("  %s: %s".formatted(client.node(), result.error()));
+            preferredClient++;
+        }
+    }
+
+    /// The checks of a description's own operations would notice one that took effect twice.
+    private boolean mayTryElsewhere(CallResult result) {
+        return result.error() != null
+                && (workload.own().isEmpty()
+                        || result.completion() instanceof Completion.Failed
+                        || result.saysNotLeader());
+    }
+
+    private ClientSlot clientFor(int preferred, Operation operation) {
+        return clients.free(preferred, operation)
+                .orElseThrow(() -> new ClusterException("no node serves " + operation.f()));
+    }
+
+    private CallResult send(Operation operation, ClientSlot client) {
         NewLogLines log = new NewLogLines(cluster);
         CompletableFuture<CallResult> outcome = new CompletableFuture<>();
-        ClientSlot client =
-                clients.free(0, operation)
-                        .orElseThrow(() -> new ClusterException("no node serves " + operation.f()));
         clients.send(client, operation, outcome::complete);
         loop.runUntil(outcome);
         // A client pauses after a failure, and releases a lock that it got.
@@ -222,7 +274,7 @@ public final class Trial {
             loop.runUntil(cluster.lookAtNodes());
             transcript.amendLast(log.lines(), /* isOptional= */ false);
         }
-        return outcome.join().completion();
+        return outcome.join();
     }
 
     private void sleep(Duration time) {

@@ -19,7 +19,7 @@ final class ClientSlotTest {
     private final List<Long> closed = new ArrayList<>();
     private final ClientSlot slot = new ClientSlot(3, 10, new NodeId("n4"), this::connect);
 
-    private Connection connect(long process) {
+    private Connection connect(NodeId node, long process) {
         opened.add(process);
         return new Connection() {
             @Override
