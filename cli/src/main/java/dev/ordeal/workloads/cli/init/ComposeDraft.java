@@ -2,14 +2,16 @@ package dev.ordeal.workloads.cli.init;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.systems.compose.ComposeFile;
-import dev.ordeal.systems.compose.ComposeService;
 import dev.ordeal.systems.compose.FrontCandidate;
 import dev.ordeal.systems.compose.ProjectFiles;
+import dev.ordeal.systems.image.ImageSource;
 import dev.ordeal.systems.yaml.ComposedServices;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -28,6 +30,9 @@ final class ComposeDraft {
     private final List<FrontCandidate> candidates;
     private final Optional<Integer> port;
 
+    /// The client ports of the called services that do not have that one.
+    private final Map<String, Integer> otherPorts = new LinkedHashMap<>();
+
     /// Clients probably call the first candidate, and the services that are like it.
     ComposeDraft(Path path) {
         this.path = path.toAbsolutePath().normalize();
@@ -35,22 +40,36 @@ final class ComposeDraft {
         candidates = FrontCandidate.ranked(file);
         WrongArgument.when(
                 candidates.isEmpty(), "%s starts no service: set COMPOSE_PROFILES", path);
-        ComposeService front = candidates.getFirst().service();
-        port = candidates.getFirst().ports().stream().findFirst();
-        called =
+        List<FrontCandidate> peers =
                 candidates.stream()
-                        .map(FrontCandidate::service)
-                        .filter(service ->
-                                service.equals(front)
-                                        || (service.name
-                                                        .replaceFirst(NUMBERING, "")
-                                                        .equals(
-                                                                front.name.replaceFirst(
-                                                                        NUMBERING, ""))
-                                                && service.ports.equals(front.ports)
-                                                && service.image.key().equals(front.image.key())))
-                        .map(service -> service.name)
+                        .filter(candidate -> arePeers(candidate, candidates.getFirst()))
                         .toList();
+        port = candidates.getFirst().ports().stream().findFirst();
+        called = peers.stream().map(peer -> peer.service().name).toList();
+        for (FrontCandidate peer : peers) {
+            if (port.isPresent() && !peer.ports().isEmpty() && !peer.ports().contains(port.get())) {
+                // Peers list their ports in the same order.
+                int place = candidates.getFirst().service().ports.indexOf(port.get());
+                List<Integer> own = peer.service().ports;
+                otherPorts.put(
+                        peer.service().name,
+                        place >= 0 && place < own.size()
+                                ? own.get(place)
+                                : peer.ports().getFirst());
+            }
+        }
+    }
+
+    /// Often only the first peer builds the image that all of them name.
+    private static boolean arePeers(FrontCandidate one, FrontCandidate other) {
+        ImageSource image = one.service().image;
+        ImageSource otherImage = other.service().image;
+        return one.service()
+                        .name
+                        .replaceFirst(NUMBERING, "")
+                        .equals(other.service().name.replaceFirst(NUMBERING, ""))
+                && (image.key().equals(otherImage.key())
+                        || (!image.name().isEmpty() && image.name().equals(otherImage.name())));
     }
 
     /// @param directory of the description
@@ -83,9 +102,16 @@ final class ComposeDraft {
             return "http: {to: \"%s:%s\"}    # the service that clients call, and its port in the container"
                     .formatted(called.getFirst(), number);
         }
-        return "  nodes: [%s]    # the services that clients call; all others run, too\nports: {client: %s}    # in their containers"
+        String clientPorts =
+                otherPorts.isEmpty()
+                        ? ""
+                        : otherPorts.entrySet().stream()
+                                .map(other -> yaml(other.getKey()) + ": " + other.getValue())
+                                .collect(Collectors.joining(", ", "  client_ports: {", "}\n"));
+        return "  nodes: [%s]    # the services that clients call; all others run, too\n%sports: {client: %s}    # in their containers"
                 .formatted(
                         String.join(", ", called.stream().map(ComposeDraft::yaml).toList()),
+                        clientPorts,
                         number);
     }
 
@@ -115,6 +141,10 @@ final class ComposeDraft {
                                     .collect(Collectors.joining(", ")));
         }
         notes.add(guess);
+        if (called.size() >= 3) {
+            notes.add(
+                    "if they are the peers of a replicated store, replace operations and serial as docs/your-raft.md shows");
+        }
         notes.add("the candidates, the most likely one first:");
         candidates.stream().limit(MAX_CANDIDATES).map(ComposeDraft::line).forEach(notes::add);
         if (candidates.size() > MAX_CANDIDATES) {

@@ -2,10 +2,13 @@ package dev.ordeal.workloads.cli.init;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.RunPreferences;
+import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.nemesis.system.TestedSystem.Port;
 import dev.ordeal.workloads.cli.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -173,5 +176,37 @@ services:
 
         assertThat(err.toString()).contains("compose.yml:1: services.api.image");
         assertThat(folder.resolve("ordeal.yaml")).doesNotExist();
+    }
+
+    @Test
+    void clientsCallAllPeersOfOneImage() throws IOException {
+        Path compose =
+                Files.writeString(
+                        folder.resolve("compose.yaml"),
+                        """
+                        services:
+                          kv1: {build: ., image: kv, ports: ["7001:7001"]}
+                          kv2: {image: kv, ports: ["7002:7002"]}
+                          kv3: {image: kv, ports: ["7003:7001"]}
+                        """);
+
+        assertThat(init("--from", compose.toString(), folder.toString())).isZero();
+
+        TestedSystem system = Systems.named(folder.resolve("ordeal.yaml").toString()).orElseThrow();
+        assertThat(system.inVirtualTime().services(3).all())
+                .flatMap(Service::ports)
+                .containsExactly(
+                        new Port("client", 7001),
+                        new Port("client", 7002),
+                        new Port("client", 7001));
+    }
+
+    @Test
+    void theRaftExampleHasAShortDescription() throws IOException {
+        assertThat(init("--example", "raft", folder.toString())).isZero();
+
+        Path description = folder.resolve("ordeal.yaml");
+        assertThat(Systems.named(description.toString())).containsInstanceOf(Leadership.class);
+        assertThat(Files.readAllLines(description)).hasSizeLessThanOrEqualTo(20);
     }
 }
