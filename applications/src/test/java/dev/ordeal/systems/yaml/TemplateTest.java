@@ -75,4 +75,17 @@ final class TemplateTest {
     void whatIsNoPlaceholderIsRefused(String text) {
         assertThatThrownBy(() -> template(text)).isInstanceOf(IllegalArgumentException.class);
     }
+
+    @Test
+    void aWordCanBecomeArgumentsForEachNode() {
+        List<Template> words =
+                List.of(
+                        template("{each_peer:--peer {n}={address:peer}}"),
+                        template("{each_other:{id}}"),
+                        template("all: {each_peer:{id}}"));
+
+        assertThat(Template.command(words, placement(), placement()))
+                .containsExactly(
+                        "--peer", "1=proxy:31", "--peer", "2=10.0.0.2:7002", "n1", "all: n1 n2");
+    }
 }
