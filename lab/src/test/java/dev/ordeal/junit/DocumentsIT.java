@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import dev.ordeal.NewJvm;
 import dev.ordeal.virtual.kernel.Requirements;
 import java.io.File;
 import java.io.IOException;
@@ -20,8 +19,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -43,48 +40,13 @@ import org.junit.platform.testkit.engine.Events;
 final class DocumentsIT {
     private static final Path DOCS = Path.of(System.getProperty("ordeal.home"), "docs");
 
-    /// @param file where the block is to be; empty: nowhere
-    private record Block(String language, String file, String text) {
-        private static final Pattern FENCED =
-                Pattern.compile(
-                        "(?ms)^(?:<!-- every run prints: ([^\n]*) -->\n)?```(\\w+) ?(\\S*)\n(.*?)^```$");
-
-        static List<Block> of(String page) throws IOException {
-            return in(Files.readString(DOCS.resolve(page)));
-        }
-
-        static List<Block> in(String text) {
-            return FENCED.matcher(text).results().map(Block::found).toList();
-        }
-
-        /// An output that differs between runs is shown as one run printed it. A comment before it has the lines that all print.
-        private static Block found(MatchResult fenced) {
-            String text = fenced.group(4);
-            if (fenced.group(1) != null) {
-                String common = fenced.group(1).replace(" | ", "\n");
-                assertShows(text, common);
-                text = common;
-            }
-            return new Block(fenced.group(2), fenced.group(3), text);
-        }
-    }
-
     @TempDir private Path folder;
 
     private PageShell shell;
 
     @BeforeEach
     void ordealIsOnThePath() throws IOException {
-        Path bin = Files.createDirectories(folder.resolve("bin"));
-        Path ordeal =
-                Files.writeString(
-                        bin.resolve("ordeal"),
-                        "#!/bin/sh\nexec '%s' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '%s' dev.ordeal.workloads.cli.Main \"$@\"\n"
-                                .formatted(
-                                        Path.of(System.getProperty("java.home"), "bin", "java"),
-                                        NewJvm.ORDEAL_JAR));
-        assertThat(ordeal.toFile().setExecutable(true)).isTrue();
-        shell = new PageShell(folder, bin);
+        shell = PageShell.withOrdeal(folder);
     }
 
     /// Surefire's own is a jar that names the others.
@@ -109,23 +71,7 @@ final class DocumentsIT {
     }
 
     private void carryOut(String page) throws IOException, InterruptedException {
-        carryOut(Block.of(page));
-    }
-
-    private void carryOut(List<Block> blocks) throws IOException, InterruptedException {
-        String printed = null;
-        for (Block block : blocks) {
-            if (!block.file.isEmpty()) {
-                Path file = shell.directory().resolve(block.file);
-                Files.createDirectories(file.getParent());
-                Files.writeString(file, block.text);
-            } else if (block.language.equals("sh")) {
-                printed = shell.run(block.text);
-            } else if (block.language.equals("text") && printed != null) {
-                assertShows(printed, block.text);
-                printed = null;
-            }
-        }
+        shell.carryOut(Block.of(page));
     }
 
     private String failure(Events events) {
@@ -146,12 +92,12 @@ final class DocumentsIT {
         int shown =
                 blocks.indexOf(
                                 blocks.stream()
-                                        .filter(block -> block.file.endsWith(file))
+                                        .filter(block -> block.file().endsWith(file))
                                         .findFirst()
                                         .orElseThrow())
                         + 1;
-        assertThat(blocks.get(shown).language).isEqualTo("text");
-        assertShows(failure(events), blocks.get(shown).text.replaceAll("\\d+", "…"));
+        assertThat(blocks.get(shown).language()).isEqualTo("text");
+        assertShows(failure(events), blocks.get(shown).text().replaceAll("\\d+", "…"));
     }
 
     @Execution(ExecutionMode.CONCURRENT)
@@ -161,8 +107,8 @@ final class DocumentsIT {
         needsPython();
         long commands =
                 Block.of("README.md").stream()
-                        .filter(block -> block.language.equals("sh"))
-                        .flatMap(block -> block.text.lines())
+                        .filter(block -> block.language().equals("sh"))
+                        .flatMap(block -> block.text().lines())
                         .count();
         assertThat(commands).isLessThanOrEqualTo(12);
         carryOut("README.md");
@@ -202,7 +148,7 @@ final class DocumentsIT {
     void yourCodeIsSimulated() throws Exception {
         needsPython();
         needsVirtualTime();
-        carryOut(section(Files.readString(DOCS.resolve("your-tests.md")), "Simulation"));
+        shell.carryOut(section(Files.readString(DOCS.resolve("your-tests.md")), "Simulation"));
         carryOut("reference/simulation.md");
     }
 
@@ -239,14 +185,14 @@ final class DocumentsIT {
     void theStoreInGoForgetsWhenThePowerFails() throws Exception {
         needs("go");
         needsVirtualTime();
-        carryOut(example("A store in Go"));
+        shell.carryOut(example("A store in Go"));
     }
 
     @Test
     @Tag("nightly")
     @Timeout(600)
     void theStoreInJavaLosesAnUpdate() throws Exception {
-        carryOut(example("A store in Java"));
+        shell.carryOut(example("A store in Java"));
     }
 
     @Test
@@ -258,7 +204,7 @@ final class DocumentsIT {
         List<Block> blocks = example("WordPress");
         String base = System.getenv().getOrDefault("ORDEAL_BASE_IMAGE", "debian:bookworm-slim");
         Files.writeString(shell.directory().resolve("wordpress/.env"), "BASE_IMAGE=" + base);
-        carryOut(blocks);
+        shell.carryOut(blocks);
     }
 
     @Test
@@ -267,7 +213,7 @@ final class DocumentsIT {
         needs("node");
         needs("redis-server");
         needsVirtualTime();
-        carryOut(example("A shop"));
+        shell.carryOut(example("A shop"));
     }
 
     @Test
@@ -276,7 +222,7 @@ final class DocumentsIT {
         needs("pg_lsclusters");
         needs("pytest-3");
         needsVirtualTime();
-        carryOut(example("A wallet"));
+        shell.carryOut(example("A wallet"));
     }
 
     @Test
@@ -284,7 +230,7 @@ final class DocumentsIT {
     void fossilLosesATicket() throws Exception {
         needs("fossil");
         needsVirtualTime();
-        carryOut(example("Fossil"));
+        shell.carryOut(example("Fossil"));
     }
 
     @Test
@@ -292,7 +238,7 @@ final class DocumentsIT {
     void radicaleIsLinearizable() throws Exception {
         needs("radicale");
         needsVirtualTime();
-        carryOut(example("Radicale"));
+        shell.carryOut(example("Radicale"));
     }
 
     @Test
@@ -301,14 +247,14 @@ final class DocumentsIT {
         try (Stream<Path> files = Files.walk(shell.directory().resolve("junit"))) {
             List<Path> sources = files.filter(each -> each.toString().endsWith(".java")).toList();
             Events events = inOwnJvm(() -> test(sources, "TicketsTest"));
-            assertShows(failure(events), blocks.getLast().text);
+            assertShows(failure(events), blocks.getLast().text());
         }
     }
 
     @Execution(ExecutionMode.CONCURRENT)
     @Test
     void theRecordedHistoryIsJudged() throws Exception {
-        carryOut(example("A recorded history"));
+        shell.carryOut(example("A recorded history"));
     }
 
     @Execution(ExecutionMode.CONCURRENT)
@@ -356,14 +302,14 @@ final class DocumentsIT {
                 section(Files.readString(DOCS.resolveSibling("examples/README.md")), "WordPress");
 
         assertThat(Files.readAllLines(DOCS.resolveSibling("examples/wordpress/ordeal.yaml")))
-                .containsAll(shown.getFirst().text.lines().toList());
+                .containsAll(shown.getFirst().text().lines().toList());
         assertThat(readme)
                 .contains(
                         example.getFirst()
-                                .text
+                                .text()
                                 .replaceAll("^cd .*\n| +#.*", "")
                                 .replace("ordeal.yaml", "examples/wordpress/ordeal.yaml"));
-        assertShows(shown.getLast().text, example.getLast().text);
+        assertShows(shown.getLast().text(), example.getLast().text());
     }
 
     /// The guide's commands take too long to run here. `TicketsIT` runs the example.
@@ -373,8 +319,8 @@ final class DocumentsIT {
         String example = Files.readString(DOCS.resolveSibling("examples/tickets/ordeal.yaml"));
         List<String> lines =
                 Block.of("your-application.md").stream()
-                        .filter(block -> block.language.equals("yaml") && block.file.isEmpty())
-                        .flatMap(block -> block.text.lines())
+                        .filter(block -> block.language().equals("yaml") && block.file().isEmpty())
+                        .flatMap(block -> block.text().lines())
                         .filter(line -> !line.matches("serial:.*| +(orders|the count is right):.*"))
                         .toList();
         // `init` writes the key compose.
@@ -393,10 +339,10 @@ final class DocumentsIT {
     private Events test(String page, String name, UnaryOperator<String> change) throws Exception {
         List<Path> sources = new ArrayList<>();
         for (Block block : Block.of(page)) {
-            if (block.file.endsWith(".java")) {
-                Path file = folder.resolve(block.file);
+            if (block.file().endsWith(".java")) {
+                Path file = folder.resolve(block.file());
                 Files.createDirectories(file.getParent());
-                sources.add(Files.writeString(file, change.apply(block.text)));
+                sources.add(Files.writeString(file, change.apply(block.text())));
             }
         }
         return test(sources, name);
@@ -499,10 +445,10 @@ final class DocumentsIT {
     void theServicesOfAComposeFileAreNodes() throws Exception {
         String described =
                 Block.of("reference/attach.md").stream()
-                        .filter(block -> block.file.equals("composed/ordeal.yaml"))
+                        .filter(block -> block.file().equals("composed/ordeal.yaml"))
                         .findFirst()
                         .orElseThrow()
-                        .text;
+                        .text();
         Files.writeString(
                 folder.resolve("ordeal.yaml"),
                 described.replace(

@@ -1,8 +1,10 @@
 package dev.ordeal.junit;
 
+import static dev.ordeal.junit.ShownOutput.assertShows;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.NewJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,37 @@ final class PageShell {
     PageShell(Path directory, Path bin) {
         this.directory = directory;
         this.bin = bin;
+    }
+
+    /// A shell in this directory that has the command `ordeal`.
+    static PageShell withOrdeal(Path folder) throws IOException {
+        Path bin = Files.createDirectories(folder.resolve("bin"));
+        Path ordeal =
+                Files.writeString(
+                        bin.resolve("ordeal"),
+                        "#!/bin/sh\nexec '%s' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '%s' dev.ordeal.workloads.cli.Main \"$@\"\n"
+                                .formatted(
+                                        Path.of(System.getProperty("java.home"), "bin", "java"),
+                                        NewJvm.ORDEAL_JAR));
+        assertThat(ordeal.toFile().setExecutable(true)).isTrue();
+        return new PageShell(folder, bin);
+    }
+
+    /// Writes the files, runs the commands, and compares what they print with the text below them.
+    void carryOut(List<Block> blocks) throws IOException, InterruptedException {
+        String printed = null;
+        for (Block block : blocks) {
+            if (!block.file().isEmpty()) {
+                Path file = directory.resolve(block.file());
+                Files.createDirectories(file.getParent());
+                Files.writeString(file, block.text());
+            } else if (block.language().equals("sh")) {
+                printed = run(block.text());
+            } else if (block.language().equals("text") && printed != null) {
+                assertShows(printed, block.text());
+                printed = null;
+            }
+        }
     }
 
     /// Where the next commands run.
@@ -63,6 +96,9 @@ final class PageShell {
         // The JDK on the PATH may be too old.
         String bins = bin + ":" + System.getProperty("java.home") + "/bin:";
         bash.environment().merge("PATH", bins, (old, first) -> first + old);
+        // For the Dockerfiles of the examples, where no registry can be reached.
+        bash.environment()
+                .computeIfAbsent("BASE_IMAGE", name -> System.getenv("ORDEAL_BASE_IMAGE"));
         Process process = bash.start();
         process.getOutputStream().close();
         String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
