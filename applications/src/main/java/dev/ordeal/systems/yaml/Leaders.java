@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -38,6 +39,7 @@ final class Leaders {
     private final LeaderFormat format;
     private final @Nullable Members members;
     private final NodeIdentities identities;
+    private final BareOnes bareOnes = new BareOnes();
     private final Map<NodeId, Long> unclearSinceNanos = new ConcurrentHashMap<>();
     private final AtomicLong elections = new AtomicLong();
     private final Map<NodeId, Long> since = new ConcurrentHashMap<>();
@@ -88,8 +90,16 @@ final class Leaders {
     }
 
     LeaderAnswer ask(Placement node, Duration timeout) throws IOException {
-        return question.ask(node, question.patience(timeout))
-                .map(answer -> read(answer, node, System.nanoTime()))
+        Optional<String> answer = Optional.empty();
+        try {
+            answer = question.ask(node, question.patience(timeout));
+        } finally {
+            if (!isForOldPlan) {
+                bareOnes.note(node.id(), answer.orElse("").strip(), System.nanoTime());
+            }
+        }
+        // Reading the clock advances it in a simulation, which would change the run of an old plan.
+        return answer.map(text -> read(text, node, isForOldPlan ? 0 : System.nanoTime()))
                 .orElse(new LeaderAnswer(Meaning.DOES_NOT_LEAD, 0));
     }
 
@@ -102,6 +112,9 @@ final class Leaders {
                             ? Meaning.DOES_NOT_LEAD
                             : Meaning.LEADS,
                     0);
+        }
+        if (text.matches("[01]") && bareOnes.meanYes()) {
+            text = Boolean.toString(text.equals("1"));
         }
         LeaderAnswer said =
                 isForOldPlan

@@ -292,4 +292,27 @@ final class LeadersTest {
                 .withMessage(
                         "n2 listed the members as 3 members: the list must contain their names, such as n2, or their addresses");
     }
+
+    @ParameterizedTest
+    @CsvSource({"0 1 0, true", "1 0 0, true", "1 1 1, false", "1 1 0, false", "1 3 3, false"})
+    void aBareOneMeansYesIfOnlyOneNodeKeepsSayingIt(String answers, boolean meansYes) {
+        BareOnes ones = new BareOnes();
+        for (long nanos : List.of(0L, WAIT.toNanos())) {
+            for (int node = 0; node < 3; node++) {
+                ones.note(NodeId.first(3).get(node), answers.split(" ", -1)[node], nanos);
+            }
+        }
+
+        assertThat(ones.meanYes()).isEqualTo(meansYes);
+    }
+
+    @Test
+    void anOldPlanDoesNotChangeTheSystemOfAnotherRun() throws IOException {
+        var unused =
+                ((ReplaysOldPlans) system("invariants: {one: {leads: 'won (.+)'}}\n"))
+                        .forPlanVersion(8);
+
+        assertThat(Systems.named(folder.resolve("ordeal.yaml").toString()))
+                .containsInstanceOf(Leadership.class);
+    }
 }
