@@ -368,6 +368,7 @@ public final class PlanJson {
         }
     }
 
+    /// A tree for [#write(ObjectNode)]. Its arrivals are embedded objects, which become JSON only there.
     public static ObjectNode toTree(Scenario scenario) {
         RunPlan plan = scenario.plan();
         Optional<GeneratedDemands.Generator> generator =
@@ -383,12 +384,14 @@ public final class PlanJson {
                         scenario.deliveries(),
                         plan.requests().entries(),
                         plan.strikes(),
-                        plan.arrivals(),
+                        /* arrivals= */ List.of(),
                         plan.episodes(),
                         generator.isPresent() ? List.of() : plan.demands(),
                         generator.orElse(null),
                         plan.finalReads());
         ObjectNode tree = JSON.valueToTree(file);
+        // As trees, the operations of an hour would take most of a gigabyte.
+        plan.arrivals().forEach(tree.withArrayProperty("arrivals")::addPOJO);
         tree.set("spec", OptionsJson.written(scenario.spec()));
         if (!scenario.spec().cluster().hasDiskKinds()) {
             tree.remove("disk");
