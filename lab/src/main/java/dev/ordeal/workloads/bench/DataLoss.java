@@ -3,6 +3,7 @@ package dev.ordeal.workloads.bench;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.workloads.plan.Scenario;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -28,9 +29,18 @@ public final class DataLoss {
         OLD_KEY;
 
         /// The name of the planted bug.
-        public String at(Duration time) {
+        String at(Duration time) {
             return name() + "@" + time;
         }
+
+        public Scenario plantedIn(Scenario plan) {
+            return this == NONE ? plan : plan.planting(at(timeIn(plan)));
+        }
+    }
+
+    /// Minute 55 of an hour.
+    static Duration timeIn(Scenario plan) {
+        return plan.spec().time().multipliedBy(11).dividedBy(12);
     }
 
     /// @param before the state of the key before it
@@ -99,6 +109,9 @@ public final class DataLoss {
                 || last.atNanos < fromNanos
                 || nowNanos - last.atNanos < ACKNOWLEDGED_NANOS) {
             return false;
+        }
+        if (last.before == null && states.byKey.get(key) instanceof Map) {
+            return false; // The lost opening of a bank is much easier to find than a lost transfer.
         }
         KeyStates without = copy(next);
         without.set(key, last.before);

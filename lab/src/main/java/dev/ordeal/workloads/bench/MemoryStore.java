@@ -133,9 +133,8 @@ public final class MemoryStore implements SimulatedSystem {
         public void close() {}
     }
 
-    /// A run at the default load, in which the loss happens after eleven twelfths of the time.
-    public static Scenario scenario(
-            Workload workload, Duration time, long seed, DataLoss.Kind loss) {
+    /// A run at the default load.
+    public static Scenario scenario(Workload workload, Duration time, long seed) {
         RunSpec spec =
                 new RunSpec(
                         workload,
@@ -149,9 +148,7 @@ public final class MemoryStore implements SimulatedSystem {
                         RunDefaults.KEYS,
                         Duration.ofSeconds(RunDefaults.TIMEOUT_SECONDS),
                         RunSpec.ClusterKind.SIM,
-                        loss == DataLoss.Kind.NONE
-                                ? null
-                                : loss.at(time.multipliedBy(11).dividedBy(12)),
+                        /* bug= */ null,
                         Map.of(),
                         false);
         return Scenario.of(spec, Simulation.calm(spec)).ignoring(RunSpec.FROM_NODES);

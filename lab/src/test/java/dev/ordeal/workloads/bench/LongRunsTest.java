@@ -26,7 +26,8 @@ class LongRunsTest {
     }
 
     private static Scenario plan(String workload, Duration time, DataLoss.Kind loss) {
-        return MemoryStore.scenario(Workload.named(workload).orElseThrow(), time, 1, loss);
+        return loss.plantedIn(
+                MemoryStore.scenario(Workload.named(workload).orElseThrow(), time, 1));
     }
 
     private static Judgement judged(Scenario plan) {
@@ -46,6 +47,19 @@ class LongRunsTest {
             assertThat(verdict(workload, DataLoss.Kind.OLD_KEY))
                     .isInstanceOf(Verdict.Violated.class);
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("workloads")
+    void aSampleOfTheLoadIsViolatedOnlyByItsLoss(String workload) {
+        Scenario sample =
+                LoadSample.of(
+                        plan(workload, Duration.ofMinutes(3), DataLoss.Kind.NONE)
+                                .retiringKeysIfLong());
+
+        assertThat(judged(sample).verdict()).isNotInstanceOf(Verdict.Violated.class);
+        assertThat(judged(DataLoss.Kind.CHANGE.plantedIn(sample)).verdict())
+                .isInstanceOf(Verdict.Violated.class);
     }
 
     @Test

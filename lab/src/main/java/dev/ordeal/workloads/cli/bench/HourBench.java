@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.bench;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.workloads.bench.DataLoss;
+import dev.ordeal.workloads.bench.LoadSample;
 import dev.ordeal.workloads.bench.MemoryStore;
 import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
@@ -18,10 +19,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -58,6 +61,14 @@ final class HourBench implements Callable<Integer> {
             description = "The number of runs with each kind of loss. Default: ${DEFAULT-VALUE}.")
     private int seeds;
 
+    @Option(
+            names = "--full-seeds",
+            paramLabel = "N",
+            defaultValue = "1",
+            description =
+                    "How many of them have the full load. The others leave out most operations on keys that lose nothing. Default: ${DEFAULT-VALUE}.")
+    private int fullSeeds;
+
     private final SimulatedExecutor executor = new SimulatedExecutor(new Cancellation());
 
     /// Of planning, running, checking and reporting.
@@ -66,8 +77,8 @@ final class HourBench implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         WrongArgument.when(
-                time.toMinutes() < 2 || time.toHours() >= 24 || seeds < 0,
-                "--time must be from 2m to under 24h, and --seeds 0 or more");
+                time.toMinutes() < 2 || time.toHours() >= 24 || seeds < 0 || fullSeeds < 0,
+                "--time must be from 2m to under 24h, and --seeds and --full-seeds 0 or more");
         List<Workload> workloads =
                 names.isEmpty() ? Workload.all() : names.stream().map(Choices::workload).toList();
         PrintWriter out = command.commandLine().getOut();
@@ -80,16 +91,15 @@ final class HourBench implements Callable<Integer> {
             // The short run comes second, so that warming up does not flatter the ratio.
             Cost whole = cost(workload, time);
             Cost tenth = cost(workload, time.dividedBy(10));
+            Map<DataLoss.Kind, Integer> found = found(workload);
             out.printf(
                     ROW,
                     workload.name(),
                     whole.verdict.label(),
                     withRatio(whole.cpuSeconds, tenth.cpuSeconds),
                     withRatio(whole.megabytes, tenth.megabytes),
-                    found(workload, DataLoss.Kind.CHANGE),
-                    KeyLifetime.of(workload).isPresent()
-                            ? found(workload, DataLoss.Kind.OLD_KEY)
-                            : "-");
+                    ofSeeds(found.get(DataLoss.Kind.CHANGE)),
+                    ofSeeds(found.get(DataLoss.Kind.OLD_KEY)));
             if (!(whole.verdict instanceof Verdict.Valid)) {
                 areValid = false;
                 out.println("  " + whole.verdict.sentence());
@@ -107,9 +117,7 @@ final class HourBench implements Callable<Integer> {
         Path results = Files.createTempDirectory("ordeal-hour");
         try {
             double before = cpuSeconds();
-            Scenario plan =
-                    MemoryStore.scenario(workload, length, 1, DataLoss.Kind.NONE)
-                            .retiringKeysIfLong();
+            Scenario plan = MemoryStore.scenario(workload, length, 1).retiringKeysIfLong();
             Verdict verdict = executor.record(Session.begin(plan, results)).judgement().verdict();
             return new Cost(verdict, cpuSeconds() - before, Folders.size(results) / 1e6);
         } finally {
@@ -121,16 +129,25 @@ final class HourBench implements Callable<Integer> {
         return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
     }
 
-    private String found(Workload workload, DataLoss.Kind loss) {
-        long found =
-                IntStream.rangeClosed(1, seeds)
-                        .mapToObj(seed ->
-                                MemoryStore.scenario(workload, time, seed, loss)
-                                        .retiringKeysIfLong())
-                        .filter(plan ->
-                                executor.run(plan).judgement().verdict()
-                                        instanceof Verdict.Violated)
-                        .count();
-        return found + " of " + seeds;
+    /// For each kind of loss that the workload can have, the number of seeds that find it.
+    private Map<DataLoss.Kind, Integer> found(Workload workload) {
+        List<DataLoss.Kind> losses =
+                KeyLifetime.of(workload).isPresent()
+                        ? List.of(DataLoss.Kind.CHANGE, DataLoss.Kind.OLD_KEY)
+                        : List.of(DataLoss.Kind.CHANGE);
+        Map<DataLoss.Kind, Integer> found = new EnumMap<>(DataLoss.Kind.class);
+        for (int seed = 1; seed <= seeds; seed++) {
+            Scenario whole = MemoryStore.scenario(workload, time, seed).retiringKeysIfLong();
+            Scenario plan = seed <= fullSeeds ? whole : LoadSample.of(whole);
+            for (DataLoss.Kind loss : losses) {
+                Verdict verdict = executor.run(loss.plantedIn(plan)).judgement().verdict();
+                found.merge(loss, verdict instanceof Verdict.Violated ? 1 : 0, Integer::sum);
+            }
+        }
+        return found;
+    }
+
+    private String ofSeeds(@Nullable Integer found) {
+        return found == null ? "-" : found + " of " + seeds;
     }
 }
