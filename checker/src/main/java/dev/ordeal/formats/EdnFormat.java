@@ -14,13 +14,16 @@ import java.io.Reader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Operations as EDN maps, in a vector or one after the other: Jepsen's, or Porcupine's with a `:key`.
 record EdnFormat(String name, boolean keyed) implements HistoryFormat {
+    private static final Pattern FIRST_MAP = Pattern.compile("[\\[(]?\\s*(#[\\w.]+\\s*)?\\{\\s*:");
+
     @Override
     public boolean recognizes(Beginning file) {
-        return file.fits("[\\[(]?\\s*(#[\\w.]+\\s*)?\\{\\s*:.*")
+        return FIRST_MAP.matcher(file.text()).lookingAt()
                 && file.firstLine().contains(":key ") == keyed;
     }
 

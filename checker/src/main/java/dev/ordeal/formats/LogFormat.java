@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 record LogFormat(String name, boolean log) implements HistoryFormat {
     private static final Pattern LINE =
             Pattern.compile(
-                    "(?:.*\\s)?(\\d+|:nemesis[\\w-]*)\\s+:(invoke|ok|fail|info)\\s+:([\\w-]+)(?:\\s+(.*))?");
+                    "(?:.*?\\s)??(\\d+|:nemesis[\\w-]*)\\s+:(invoke|ok|fail|info)\\s+:([\\w-]+)(?:\\s+(.*))?");
 
     private static final String TXT = "(?:\\d+|:nemesis[\\w-]*)\\s+:(?:invoke|ok|fail|info)\\s.*";
 

@@ -215,10 +215,11 @@ public final class AnswerTable {
         }
         return switch (answer) {
             case String text
-                    when WordsForNothing.isNothing(text)
-                            || WordsForNothing.namesAMissingKey(text) ->
+                    when hasAWord(text)
+                            && (WordsForNothing.isNothing(text)
+                                    || WordsForNothing.namesAMissingKey(text)) ->
                     Status.ABSENT;
-            case String text when Status.isTrouble(text) -> Status.UNKNOWN;
+            case String text when hasAWord(text) && Status.isTrouble(text) -> Status.UNKNOWN;
             case String text
                     when (row == Row.SWAP || f.equals("send"))
                             && Status.answer(text) == Status.DONE
@@ -250,6 +251,15 @@ public final class AnswerTable {
                     Status.UNCLEAR;
             default -> value;
         };
+    }
+
+    /// Whether three letters follow each other. Other texts need not be matched against the slow patterns for errors.
+    private static boolean hasAWord(String text) {
+        int letters = 0;
+        for (int i = 0; i < text.length() && letters < 3; i++) {
+            letters = Character.isLetter(text.charAt(i)) ? letters + 1 : 0;
+        }
+        return letters == 3;
     }
 
     private Meaning changed(Request request, @Nullable Object recorded) {

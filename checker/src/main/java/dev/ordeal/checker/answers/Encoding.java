@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// Values that a client recorded otherwise than they were written: as bytes, printed, as a zero value, or a number as text.
 record Encoding(AnswerTable table) {
     private static final Pattern BETWEEN_ELEMENTS = Pattern.compile("[\\s,;'\"\\[\\]{}]+");
+    private static final Pattern PYTHON_BYTES = Pattern.compile("b'.*'");
+    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]+={0,2}");
     private static final Pattern PRINTED =
             Pattern.compile(
                     "(?s)^(?:(?:Some|Ok|Optional)[(\\[](.*)[)\\]]|\"(.*)\"|(.*\\S)\\s+)\\z");
@@ -110,10 +112,10 @@ record Encoding(AnswerTable table) {
         if (!(answer instanceof String text)) {
             return answer;
         }
-        if (text.matches("b'.*'")) {
+        if (PYTHON_BYTES.matcher(text).matches()) {
             return text.substring(2, text.length() - 1);
         }
-        return text.length() % 4 == 0 && text.matches("[A-Za-z0-9+/]+={0,2}")
+        return text.length() % 4 == 0 && BASE64.matcher(text).matches()
                 ? new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8)
                 : text;
     }

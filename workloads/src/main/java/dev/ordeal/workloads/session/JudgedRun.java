@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -279,6 +280,28 @@ public record JudgedRun(
     /// @throws IllegalArgumentException if the history has operations that the check does not know
     public static JudgedRun history(
             History history, String check, @Nullable Path page, Judge judge, Bounds bounds) {
+        return history(history, check, page, judge, bounds, TextReport::ofHistory);
+    }
+
+    /// The same for a row of a table: its text is only the sentence of the verdict.
+    public static JudgedRun historyInOneLine(
+            History history, String check, @Nullable Path page, Judge judge, Bounds bounds) {
+        return history(
+                history,
+                check,
+                page,
+                judge,
+                bounds,
+                (same, judgement) -> judgement.verdict().sentence());
+    }
+
+    private static JudgedRun history(
+            History history,
+            String check,
+            @Nullable Path page,
+            Judge judge,
+            Bounds bounds,
+            BiFunction<History, Judgement, String> report) {
         RunRecord run = new RunRecord(history, List.of(), List.of(check), Expectations.none());
         Judgement judgement = new Judgement(List.of(judge.check(check, run, bounds)));
         Thread.interrupted();
@@ -287,7 +310,7 @@ public record JudgedRun(
         }
         List<String> notes = new ArrayList<>(history.notes());
         judgement.findings().forEach(finding -> notes.addAll(finding.details().overlooked()));
-        String text = TextReport.ofHistory(history, judgement);
+        String text = report.apply(history, judgement);
         return new JudgedRun(
                 judgement, history.size(), List.copyOf(notes), text, text, List.of(), page);
     }

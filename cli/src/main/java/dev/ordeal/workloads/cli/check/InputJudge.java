@@ -137,7 +137,11 @@ record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, Pr
             }
             Start start = Start.of(settings.check, settings.files.read(file, settings.check));
             History history = start.history();
-            JudgedRun judged = JudgedRun.history(history, start.check(), page, judge, bounds);
+            JudgedRun judged =
+                    alone
+                            ? JudgedRun.history(history, start.check(), page, judge, bounds)
+                            : JudgedRun.historyInOneLine(
+                                    history, start.check(), page, judge, bounds);
             Judgement judgement = judged.judgement();
             if (graph != null) {
                 EvidenceGraph.write(graph, history, judgement);

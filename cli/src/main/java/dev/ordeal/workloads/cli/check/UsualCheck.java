@@ -2,6 +2,8 @@ package dev.ordeal.workloads.cli.check;
 
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
+import dev.ordeal.workloads.cli.terminal.RunPath;
+import java.io.File;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The common form `ordeal check FILE… --model MODEL [--json]`. It needs no picocli, which takes longer to start than judging a small file.
+/// The common form `ordeal check PATH… --model MODEL [--json]`. It needs no picocli, which takes longer to start than judging a small file.
 public record UsualCheck(List<Path> paths, String model, boolean json) {
     static Optional<UsualCheck> of(List<String> arguments) {
         if (arguments.isEmpty() || !arguments.getFirst().equals("check")) {
@@ -26,7 +28,7 @@ public record UsualCheck(List<Path> paths, String model, boolean json) {
             } else if (word.equals("--model") && model.isEmpty() && i + 1 < arguments.size()) {
                 i++;
                 model = arguments.get(i);
-            } else if (!word.matches("[-@].*") && Files.isRegularFile(Path.of(word))) {
+            } else if (!word.matches("[-@].*") && hasOnlyFiles(Path.of(word))) {
                 paths.add(Path.of(word));
             } else {
                 return Optional.empty();
@@ -36,6 +38,13 @@ public record UsualCheck(List<Path> paths, String model, boolean json) {
         Stream<Model<?>> known = Models.all().stream().filter(it -> it.name().equals(name));
         boolean usual = !paths.isEmpty() && known.anyMatch(it -> !it.needsInitial());
         return usual ? Optional.of(new UsualCheck(paths, name, json)) : Optional.empty();
+    }
+
+    /// A run may need plugins, and a directory with directories may hold runs.
+    private static boolean hasOnlyFiles(Path path) {
+        File[] inner = path.toFile().listFiles(File::isDirectory);
+        return Files.isRegularFile(path)
+                || (inner != null && inner.length == 0 && !RunPath.isRun(path));
     }
 
     /// Returns the exit code; empty if the command line has another form: then nothing was done.

@@ -46,6 +46,7 @@ final class UsualCheckTest {
                 "check @stale --model register",
                 "check --model register @broken",
                 "check --model register @good @stale @broken",
+                "check @ --model register",
                 "check @good --model queue",
                 "check @stale --json --model cas-register"
             })
