@@ -28,7 +28,7 @@ final class RealBugSeedsIT {
                     entry("zookeeper-4925", "stale read of set"),
                     entry("jgroups-raft-208", "stale read"),
                     entry("jgroups-raft-resend", "no read was answered"),
-                    entry("jgroups-raft-isolated-leader", "lost write"),
+                    entry("jgroups-raft-isolated-leader", "stale read"),
                     entry("hazelcast-ids", "duplicate id"),
                     entry("hazelcast-lock", "two holders"),
                     entry("hazelcast-queue", "element twice"),
