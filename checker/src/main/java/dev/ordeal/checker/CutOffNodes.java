@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.diagnosis.Diagnosis;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
@@ -19,7 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Nodes that a partition had cut off from the majority, and that still answered clients. That is no violation by itself: a system may promise
 /// only old values there. It is the headline of a violation whose evidence has such an answer, because it says where to look.
@@ -78,16 +81,31 @@ final class CutOffNodes {
             return finding;
         }
         Optional<Isolation> isolation =
-                piece.operations().stream()
-                        // The last operation is the one that no order explains.
-                        .sorted(Comparator.reverseOrder())
-                        .map(history::operation)
+                suspects(piece)
                         .flatMap(it -> isolations.stream().filter(one -> one.contains(it)))
                         .findFirst();
         return isolation
                 .map(it ->
                         finding.with(new Verdict.Violated(words(it) + "; " + sentence, evidence)))
                 .orElse(finding);
+    }
+
+    /// The operations that may be wrong, the latest first. The last one is what no order explains. An earlier change
+    /// may have been acknowledged too soon, but an earlier read only shows what the right answer was.
+    private Stream<Operation> suspects(Evidence piece) {
+        List<Operation> operations =
+                piece.operations().stream()
+                        .sorted(Comparator.reverseOrder())
+                        .map(history::operation)
+                        .toList();
+        Predicate<Operation> reads =
+                operation -> Operation.reads(operation.f(), operation.argument());
+        return piece.kind().equals(Diagnosis.STALE_READ)
+                ? operations.stream().filter(reads).limit(1)
+                : operations.stream()
+                        .filter(
+                                reads.negate()
+                                        .or(operation -> operation.equals(operations.getFirst())));
     }
 
     private void findIsolations() {

@@ -2,6 +2,7 @@ package dev.ordeal.checker;
 
 import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.bounds.Budget;
+import dev.ordeal.checker.diagnosis.Diagnosis;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Values;
@@ -104,8 +105,10 @@ final class LockHolders extends DataRules {
             Hold other = before == null ? null : before.getValue();
             if (other != null && end(other) > history.returnRank(acquire)) {
                 broken(
-                        "two holders: %s succeeded while %s had the lock, until %s",
-                        the(acquire), the(other.acquire), the(other.release));
+                        Diagnosis.TWO_HOLDERS + ": %s succeeded while %s had the lock, until %s",
+                        the(acquire),
+                        the(other.acquire),
+                        the(other.release));
             }
         }
     }

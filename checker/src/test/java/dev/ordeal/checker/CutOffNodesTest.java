@@ -85,4 +85,12 @@ final class CutOffNodesTest {
         String other = judge(CUT + read(2, "n1", 1) + HEALED + read(4, "n1", 2)).sentence();
         assertThat(other).startsWith("stale read of x: ");
     }
+
+    @Test
+    void aCutOffNodeThatGaveTheNewerAnswerIsNotNamed() throws Exception {
+        String unanswered =
+                CUT.replace("\"process\":1,\"type\":\"ok\"", "\"process\":1,\"type\":\"info\"");
+        Verdict verdict = judge(unanswered + read(2, "n3", 2) + HEALED + read(4, "n1", 1));
+        assertThat(verdict.sentence()).startsWith("stale read of x: ").contains("had read 2");
+    }
 }

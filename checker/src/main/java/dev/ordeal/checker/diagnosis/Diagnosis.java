@@ -19,6 +19,9 @@ public record Diagnosis(String kind, String happened) {
     /// Stored signatures have this kind. Sentences say "not linearizable".
     private static final String NO_ORDER = "no order";
 
+    public static final String TWO_HOLDERS = "two holders";
+    public static final String STALE_READ = "stale read";
+
     static final String CAME_BACK = "a value came back";
 
     private static final List<Function<Core, Optional<Diagnosis>>> DIAGNOSES =

@@ -109,8 +109,11 @@ final class Locks {
             if (other.isPresent()) {
                 return core.has(operation) && core.has(other.get())
                         ? Diagnosis.found(
-                                "two holders: %s got the lock %s after %s, which had not released it",
-                                operation, core.between(other.get(), operation), other.get())
+                                Diagnosis.TWO_HOLDERS
+                                        + ": %s got the lock %s after %s, which had not released it",
+                                operation,
+                                core.between(other.get(), operation),
+                                other.get())
                         : Optional.empty();
             }
             holders.put(operation.process(), operation);
