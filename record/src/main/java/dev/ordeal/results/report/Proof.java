@@ -10,20 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Puts a [TestedCause] into words, and finds its window among the calls of the record. Only this class states a cause.
 final class Proof {
-    private static final String CALL = "call ";
-    private static final String REPLY = "reply ";
-
-    /// A message of a protocol that has no decoder, but begins with a word.
-    private static final Pattern TEXT_MESSAGE =
-            Pattern.compile("send (to|from) :\\d+ ([A-Za-z]{2,})");
 
     private static final long AT_ONCE_NANOS = 10_000_000;
 
@@ -106,7 +98,7 @@ final class Proof {
     /// A fault that was not moved is only known to do harm at its own event.
     private String whenWithoutWindow() {
         if (tested.window() == null && !strike.trigger().isEmpty()) {
-            return moment(strike) + " of";
+            return strike.triggerEvent().moment() + " of";
         }
         return hasEndedBeforeFault() && !needsSecond() ? "after" : "during";
     }
@@ -156,28 +148,8 @@ final class Proof {
     }
 
     private static String name(TestedCause.Point point) {
-        return name(point.event()) + (point.nth() > 1 ? " (no. " + point.nth() + ")" : "");
-    }
-
-    /// The trigger of a strike in words: ``before `UPDATE seats` ``.
-    static String moment(Timeline.Strike strike) {
-        TriggerEvent trigger = strike.triggerEvent();
-        return trigger.timing() + (trigger.event().isEmpty() ? "" : name(trigger.event()));
-    }
-
-    /// An event, as a trigger names it, in words.
-    static String name(String event) {
-        if (event.equals(TriggerEvent.ANSWER)) {
-            return "the response to the client";
-        }
-        Matcher text = TEXT_MESSAGE.matcher(event);
-        if (text.matches()) {
-            return (text.group(1).equals("to") ? "" : "the response ") + code(text.group(2));
-        }
-        if (event.startsWith(REPLY)) {
-            return "the response to " + code(event.substring(REPLY.length()));
-        }
-        return code(event.startsWith(CALL) ? event.substring(CALL.length()) : event);
+        return TriggerEvent.of(point.event()).name()
+                + (point.nth() > 1 ? " (no. " + point.nth() + ")" : "");
     }
 
     /// The claim goes no further than the experiments. Beyond the places that were tried, there may be another window.
@@ -283,7 +255,7 @@ final class Proof {
                 .filter(call ->
                         call.operation() == first.index()
                                 || (call.operation() < 0 && mayServeFirstRequest(call)))
-                .filter(call -> isEvent(call, point.event(), window.nodes()))
+                .filter(call -> TriggerEvent.of(point.event()).matches(call, window.nodes()))
                 .skip(Math.max(0, point.nth() - 1))
                 .findFirst()
                 // After a crash, it would be a call of the restart or of a retry.
@@ -291,18 +263,5 @@ final class Proof {
                         !strike.takesDown()
                                 || strike.kind().equals("stop")
                                 || call.sentNanos() <= strike.fromNanos());
-    }
-
-    private static boolean isEvent(ServiceCall call, String event, List<String> nodes) {
-        if (event.startsWith(REPLY)) {
-            return event.equals(REPLY + call.name()) && nodes.contains(call.to());
-        }
-        Matcher text = TEXT_MESSAGE.matcher(event);
-        return nodes.contains(call.from())
-                && (event.equals(CALL + call.name())
-                        || (call.isToDisk() && DiskCalls.isEvent(call, event))
-                        || (text.matches()
-                                && text.group(1).equals("to")
-                                && text.group(2).equals(call.name())));
     }
 }

@@ -62,13 +62,13 @@ record SerialEpisode(
                             FaultWords.condition(strike),
                             strike.trigger().isEmpty()
                                     ? "around the answer to " + first
-                                    : Proof.moment(strike));
+                                    : strike.triggerEvent().moment());
         }
         if (isRetry()) {
             return "It fails if %s%s, and %s is sent again. Without that fault, it does not."
                     .formatted(
                             FaultWords.condition(strike),
-                            strike.trigger().isEmpty() ? "" : " " + Proof.moment(strike),
+                            strike.trigger().isEmpty() ? "" : " " + strike.triggerEvent().moment(),
                             first);
         }
         boolean isSameKind = pair.getFirst().f().equals(pair.getLast().f());
@@ -77,7 +77,7 @@ record SerialEpisode(
                         (isSameKind ? "a second " : "") + code(pair.getLast().f()),
                         (purpose == Purpose.JOB_RACE ? "the job of " : "")
                                 + (isSameKind ? "the first" : first),
-                        Proof.moment(strike));
+                        strike.triggerEvent().moment());
     }
 
     String basis() {

@@ -1,6 +1,9 @@
 package dev.ordeal.results.report;
 
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The trigger of a strike. Plans and histories store it as one text, such as `before "call LPUSH jobs <64"`, which reports read only here.
 ///
@@ -11,6 +14,18 @@ record TriggerEvent(String timing, String event) {
 
     private static final Set<String> DISK_CALLS =
             Set.of("create", "write", "truncate", "fsync", "rename", "unlink");
+
+    private static final String CALL = "call ";
+    private static final String REPLY = "reply ";
+
+    /// A message of a protocol that has no decoder, but begins with a word.
+    private static final Pattern TEXT_MESSAGE =
+            Pattern.compile("send (to|from) :\\d+ ([A-Za-z]{2,})");
+
+    /// An event without a timing.
+    static TriggerEvent of(String event) {
+        return new TriggerEvent("", event);
+    }
 
     static TriggerEvent parse(String trigger) {
         String[] parts = trigger.split("\"", 2);
@@ -38,5 +53,40 @@ record TriggerEvent(String timing, String event) {
                     case ANSWER -> "a response to a client";
                     default -> '"' + event + '"';
                 };
+    }
+
+    /// For the sentence of a cause: ``before `UPDATE seats` ``.
+    String moment() {
+        return timing + (event.isEmpty() ? "" : name());
+    }
+
+    /// The same without the timing.
+    String name() {
+        if (event.equals(ANSWER)) {
+            return "the response to the client";
+        }
+        Matcher text = TEXT_MESSAGE.matcher(event);
+        if (text.matches()) {
+            return (text.group(1).equals("to") ? "" : "the response ")
+                    + Descriptions.code(text.group(2));
+        }
+        if (event.startsWith(REPLY)) {
+            return "the response to " + Descriptions.code(event.substring(REPLY.length()));
+        }
+        return Descriptions.code(event.startsWith(CALL) ? event.substring(CALL.length()) : event);
+    }
+
+    /// Whether a recorded call is this event on one of these nodes.
+    boolean matches(ServiceCall call, List<String> nodes) {
+        if (event.startsWith(REPLY)) {
+            return event.equals(REPLY + call.name()) && nodes.contains(call.to());
+        }
+        Matcher text = TEXT_MESSAGE.matcher(event);
+        return nodes.contains(call.from())
+                && (event.equals(CALL + call.name())
+                        || (call.isToDisk() && DiskCalls.isEvent(call, event))
+                        || (text.matches()
+                                && text.group(1).equals("to")
+                                && text.group(2).equals(call.name())));
     }
 }
