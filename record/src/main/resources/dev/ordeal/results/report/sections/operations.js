@@ -52,7 +52,11 @@
       g.fillStyle = muted; g.fillText(text + " " + unit[0], x(t), floor + 15);
     }
     g.textAlign = "right";
-    const every = Math.ceil(14 / row);
+    // Clients take the nodes in turn, so a step that shares a factor with their number would leave some nodes out.
+    const nodeCount = new Set(run.lanes.map((label) => label.split(", ")[1]).filter(Boolean)).size || 1;
+    const gcd = (a, b) => (b ? gcd(b, a % b) : a);
+    let every = Math.ceil(14 / row);
+    while (gcd(every, nodeCount) > 1) every++;
     for (let i = 0; i < n; i++) {
       g.fillStyle = grid; g.fillRect(x.left, top + (i + 1) * row - 0.5, x.right - x.left, 1);
       if (i % every === 0) { g.fillStyle = ink; g.fillText(fit(x.left > 100 ? run.lanes[i] : run.lanes[i].split(",")[0], x.left - 12, 12), x.left - 10, top + i * row + row / 2 + 4); }
