@@ -149,6 +149,12 @@ final class RecordOptions {
                 noted.print(out(), json);
             } else {
                 printViolation(noted, session.directory());
+                if (Executor.of(scenario).isDeterministic() && scenario.strikes().size() > 1) {
+                    out().println(
+                                    "to find out which faults it needs: "
+                                            + Program.command(
+                                                    "shrink", session.directory().path()));
+                }
                 // Scripts take the verdict from the last line.
                 out().println(judged.lastLine());
                 out().flush();
