@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Identifies the clients' writes in logged entries. These have no command ids, so a value that only one operation wrote
 /// serves as its id.
-final class LoggedWrites {
+public final class LoggedWrites {
     private static final int SEVERAL = -1;
 
     /// How programs print that there is no value.
@@ -27,7 +27,7 @@ final class LoggedWrites {
     /// The highest index that any node had logged, by the time of the history.
     private final NavigableMap<Long, Long> highestIndex = new TreeMap<>();
 
-    LoggedWrites(History history, List<NodeStreams> nodes, long originNanos) {
+    public LoggedWrites(History history, List<NodeStreams> nodes, long originNanos) {
         this.history = history;
         for (int i = 0; i < history.size(); i++) {
             keys.add(key(i));
@@ -49,14 +49,14 @@ final class LoggedWrites {
         }
     }
 
-    @Nullable String idOfOperation(int operation) {
+    public @Nullable String idOfOperation(int operation) {
         String value = writtenValue(operation);
         return value != null && operationByValue.getOrDefault(value, SEVERAL) == operation
                 ? value
                 : null;
     }
 
-    @Nullable String idOfEntry(Applied entry) {
+    public @Nullable String idOfEntry(Applied entry) {
         String value = text(entry.value());
         int operation = operationByValue.getOrDefault(value, SEVERAL);
         return operation != SEVERAL

@@ -13,18 +13,21 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.sim.Draw;
 import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -51,6 +54,22 @@ final class FirstScreensTest {
             TriageNotes.NONE.withCheck("commit").write(directory);
             audit(judged.reportedAgain(directory));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cas-at-propose, 910019, which only one can have replaced",
+        "ended-session-goes-on, 903391, and again at index"
+    })
+    void theEvidenceHasAnUnansweredOperationAndADistantIndex(String bug, long seed, String headline)
+            throws IOException {
+        JudgedRun judged =
+                record(
+                        Draw.of(Workload.named("register").orElseThrow(), seed, null, bug)
+                                .scenario());
+        assertThat(judged.lastLine()).contains(headline);
+        assertShowsWhatItsHeadlineNames(
+                judged.brief(), Files.readString(directoryOf(judged).resolve("finding.md")));
     }
 
     @Test
@@ -116,7 +135,10 @@ final class FirstScreensTest {
     }
 
     private JudgedRun record(String bug) throws IOException {
-        Scenario plan = plan(bug);
+        return record(plan(bug));
+    }
+
+    private JudgedRun record(Scenario plan) {
         return Executor.of(plan).record(Session.begin(plan, results).ofSearch().unlisted());
     }
 
@@ -129,6 +151,9 @@ final class FirstScreensTest {
         ScreenAudit audit = new ScreenAudit(directory);
         assertThat(audit.falseLines(judged.brief())).as("false in%n%s", judged.brief()).isEmpty();
         assertThat(audit.falseLinesOfMarkdown()).as("false in finding.md").isEmpty();
+
+        assertShowsWhatItsHeadlineNames(
+                judged.brief(), Files.readString(directory.resolve("finding.md")));
 
         // The page and finding.md have the headline and the faults of the terminal.
         List<String> screen = judged.brief().lines().toList();
@@ -153,6 +178,30 @@ final class FirstScreensTest {
                                         .findPath("cause")
                                         .toString()))
                 .contains(causes);
+    }
+
+    /// Observers also name indexes that no node has applied, so only `commit` has a row for each.
+    private static void assertShowsWhatItsHeadlineNames(String screen, String markdown) {
+        String headline = screen.lines().findFirst().orElseThrow();
+        for (String process : matches("process \\d+", headline)) {
+            assertThat(screen).contains("  " + process + " on n");
+            assertThat(markdown).contains("| `" + process + "` |");
+        }
+        for (String node : matches("\\bn\\d+\\b", headline)) {
+            assertThat(List.of(screen, markdown))
+                    .allSatisfy(text ->
+                            assertThat(text).containsPattern(" s +" + node + "( during #\\d+)?: "));
+        }
+        if (screen.contains("Evidence (commit)")) {
+            for (String index : matches("(?<=index )[1-9]\\d*", headline)) {
+                assertThat(screen).contains("\n  " + index + " ");
+                assertThat(markdown).containsPattern("\n\\| `" + index + "\\b");
+            }
+        }
+    }
+
+    private static List<String> matches(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(MatchResult::group).toList();
     }
 
     private static String element(String page, String id) {

@@ -84,6 +84,13 @@ final class RawRun {
                     .collect(Collectors.toSet());
         }
 
+        boolean isAtNodes() {
+            return !nodes().isEmpty()
+                    && links("cut").isEmpty()
+                    && links("links").isEmpty()
+                    && !kind.equals("membership");
+        }
+
         boolean isInForce(long nanos) {
             return from <= nanos && nanos < to;
         }
@@ -129,6 +136,25 @@ final class RawRun {
                 .orElse(injection)
                 .path("time")
                 .asLong();
+    }
+
+    /// The fields of an event such as `strike-start`.
+    JsonNode annotation(String event, Fault fault) {
+        return nemesis.stream()
+                .filter(line ->
+                        has(line, "f", event)
+                                && line.at("/value/id").equals(fault.strike.path("strike")))
+                .findFirst()
+                .orElseThrow()
+                .path("value");
+    }
+
+    /// Only a fault that hit the leader is named after it.
+    String nameOf(Fault fault) {
+        String planned = fault.strike.path("fault").asText();
+        return has(annotation("strike-start", fault), "hitsLeader", true)
+                ? planned
+                : planned.replace(" leader-", " ").replace(" leader", " one");
     }
 
     List<Fault> faults() {

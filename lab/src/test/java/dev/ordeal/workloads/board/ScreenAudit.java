@@ -12,9 +12,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,6 +68,7 @@ final class ScreenAudit {
         addFaults();
         addEvidence();
         addStory();
+        addNodes();
     }
 
     private long moment(String headline) {
@@ -102,9 +105,11 @@ final class ScreenAudit {
 
     /// The same for the table of logs and the course of events in `finding.md`.
     List<String> falseLinesOfMarkdown() {
-        List<String> story =
-                markdown.subList(markdown.indexOf("```") + 1, markdown.lastIndexOf("```"));
-        List<String> wrong = new ArrayList<>(falseLines(String.join("\n", story)));
+        List<String> wrong = new ArrayList<>();
+        Pattern.compile("(?s)```\n(.*?)\n```")
+                .matcher(String.join("\n", markdown))
+                .results()
+                .forEach(block -> wrong.addAll(falseLines(block.group(1))));
         List<List<String>> table =
                 markdown.stream()
                         .dropWhile(line -> !line.startsWith("| `index`"))
@@ -115,8 +120,9 @@ final class ScreenAudit {
                         .toList();
         if (has(finding, "check", "commit")
                 && run.firstDifference() > 0
-                && !table.get(1).getFirst().equals(run.firstDifference() + " ≠")) {
-            wrong.add("the logs begin at " + table.get(1));
+                && table.stream()
+                        .noneMatch(row -> row.getFirst().equals(run.firstDifference() + " ≠"))) {
+            wrong.add("the logs lack index " + run.firstDifference());
         }
         for (List<String> row : table.stream().skip(1).toList()) {
             for (int column = 1; column < row.size(); column++) {
@@ -197,7 +203,15 @@ final class ScreenAudit {
         lines.add(
                 "No fault came before the violation, which showed at <time>\\..*",
                 part -> earlier == 0 && isTime(part[1], damaged));
-        lines.add("<n> faults? came before the violation.*", part -> earlier == parseLong(part[1]));
+        lines.add(
+                "<n> faults? came before the violation(?:; (none|\\d+) hit (n\\d+(?: or n\\d+)*))?.*",
+                part ->
+                        earlier == parseLong(part[1])
+                                && (part[2].isEmpty()
+                                        || hit(
+                                                parseLong(part[2].replace("none", "0")),
+                                                List.of(part[3].split(" or ", -1)),
+                                                damaged)));
         lines.add(
                 "At <time> <text>\\.( A probe found no effect\\.)?",
                 part ->
@@ -209,7 +223,20 @@ final class ScreenAudit {
                                                 && describes(part[2], fault)));
     }
 
-    private static boolean describes(String words, Fault fault) {
+    /// A fault of links or of the membership may count for any node.
+    private boolean hit(long count, List<String> nodes, long untilNanos) {
+        List<Fault> earlier = faults.stream().filter(fault -> fault.from() <= untilNanos).toList();
+        long certain =
+                earlier.stream()
+                        .filter(fault ->
+                                fault.isAtNodes() && !Collections.disjoint(fault.nodes(), nodes))
+                        .count();
+        return run.logs.keySet().containsAll(nodes)
+                && count >= certain
+                && count <= certain + earlier.stream().filter(fault -> !fault.isAtNodes()).count();
+    }
+
+    private boolean describes(String words, Fault fault) {
         long length = fault.to() - fault.from();
         Statements forms = new Statements();
         forms.add(
@@ -231,9 +258,17 @@ final class ScreenAudit {
                                 && isTime(part[1], length)
                                 && isPlace(part[2], fault));
         forms.add(
-                "the fault \"<text>\" began, for <time> \\(<text>\\)",
+                "the fault \"<text>\" began, for <time> \\(<text>\\)(?:: the clock .*got <time> (ahead|behind))?",
                 part ->
-                        has(fault.strike(), "fault", part[1])
+                        run.nameOf(fault).equals(part[1])
+                                && (part[4].isEmpty()
+                                        ? !fault.kind().equals("clock")
+                                        : isTime(
+                                                part[4],
+                                                (part[5].equals("ahead") ? 1 : -1)
+                                                        * run.annotation("strike-impact", fault)
+                                                                .path("clockOffsetNanos")
+                                                                .asLong()))
                                 && isTime(part[2], length)
                                 && isPlace(part[3], fault));
         return forms.isTrue(words);
@@ -280,7 +315,8 @@ final class ScreenAudit {
                 "<time> +(?:\\+<time>|no answer) +<who> on <node> +<text>  +(ok|failed|unknown).* #<n>",
                 part -> {
                     Call call = call(part[7]);
-                    return operations.contains(call)
+                    return (operations.contains(call)
+                                    || finding.path("sentence").asText().contains(part[3]))
                             && isTime(part[1], call.invoked())
                             && (part[2].isEmpty()
                                     || isTime(part[2], call.returned() - call.invoked()))
@@ -300,14 +336,162 @@ final class ScreenAudit {
                 "<node> +([\\d.]+ s .*)",
                 part -> isLogged(part[1], part[2]) && has(finding, "check", "invariants"));
         lines.add(
-                "<node>(?:, life <n>)?  +(?:index <n> +)?(?:term <n> +)?<text>",
+                "<time> +<node>(?:, life <n>)?  +(?:index <n> +)?(?:term <n> +)?([a-z].*)",
                 part ->
-                        records(part[1], part[3], part[4], part[5])
+                        records(part[2], part[4], part[5], part[6])
                                 .anyMatch(line ->
-                                        has(
-                                                line,
-                                                "incarnation",
-                                                part[2].isEmpty() ? "1" : part[2])));
+                                        isTime(part[1], line.path("nanos").asLong())
+                                                && has(
+                                                        line,
+                                                        "incarnation",
+                                                        part[3].isEmpty() ? "1" : part[3])));
+    }
+
+    private void addNodes() {
+        lines.add("The nodes in the evidence|The lines that led there", part -> true);
+        lines.add(
+                "#<n> \\(<text>\\) was acknowledged, but no node recorded that it applied it",
+                part ->
+                        isOperation(part[2], call(part[1]))
+                                && call(part[1]).isOk()
+                                && !run.hasApplied("command", call(part[1]).command()));
+        lines.add(
+                "<time> +<node> during #<n>: +<text>(?:, then <n>|; then <text>)?",
+                part -> {
+                    Call call = call(part[3]);
+                    String later =
+                            part[5].isEmpty() ? part[4] : part[4].replaceFirst("\\d+$", part[5]);
+                    return call.isBy(part[2])
+                            && isTime(part[1], call.invoked())
+                            && isState(part[4], part[2], call.invoked())
+                            && isState(
+                                    part[6].isEmpty() ? later : part[6],
+                                    part[2],
+                                    call.isOk() || call.hasFailed()
+                                            ? call.returned()
+                                            : call.invoked());
+                });
+        lines.add(
+                "<time> +<node>: +<text>",
+                part ->
+                        run.logs.containsKey(part[2])
+                                && Stream.of(
+                                                Stream.of(moment),
+                                                evidence.path("nodes")
+                                                        .valueStream()
+                                                        .map(fact -> fact.path("nanos").asLong()),
+                                                run.calls.stream()
+                                                        .flatMap(call ->
+                                                                Stream.of(
+                                                                        call.invoked(),
+                                                                        call.returned())))
+                                        .flatMap(times -> times)
+                                        .anyMatch(nanos ->
+                                                isTime(part[1], nanos)
+                                                        && isState(part[3], part[2], nanos)));
+        lines.add(
+                "#<n> \\(<text>\\) was applied as index <n> of term <n>( without effect)?: <text>",
+                part ->
+                        isOperation(part[2], call(part[1]))
+                                && Stream.of(part[6].split(", ", -1))
+                                        .map(words -> words.split(" at ", 2))
+                                        .allMatch(nodeAndTime ->
+                                                run
+                                                        .applied(
+                                                                "node",
+                                                                nodeAndTime[0],
+                                                                "command",
+                                                                call(part[1]).command(),
+                                                                "index",
+                                                                part[3],
+                                                                "term",
+                                                                part[4],
+                                                                "applied",
+                                                                part[5].isEmpty())
+                                                        .stream()
+                                                        .anyMatch(entry ->
+                                                                isTime(
+                                                                        nodeAndTime[1],
+                                                                        entry.path("nanos")
+                                                                                .asLong()))));
+
+        lines.add(
+                "<time> +<node>→<node> +\\| <text>",
+                part ->
+                        run.logs
+                                .getOrDefault(part[3], "")
+                                .lines()
+                                .filter(line -> line.startsWith(part[1]))
+                                .anyMatch(line ->
+                                        shows(
+                                                part[1] + " from " + part[2] + ": " + part[4],
+                                                line)));
+        lines.add(
+                "<time> +<node> +\\| <text>",
+                part ->
+                        run.events("node", part[2]).stream()
+                                .anyMatch(event ->
+                                        isTime(part[1], event.path("nanos").asLong())
+                                                && isEvent(part[3], event)));
+        lines.add(
+                "<time> +── #<n> \\(<text>\\) is sent to <node>",
+                part ->
+                        isTime(part[1], call(part[2]).invoked())
+                                && isOperation(part[3], call(part[2]))
+                                && call(part[2]).isBy(part[4]));
+        lines.add(
+                "<time> +── #<n> ends: <text>",
+                part ->
+                        isTime(part[1], call(part[2]).returned())
+                                && isOutcome(part[3], call(part[2])));
+        lines.add(
+                "<time> +── <text>",
+                part ->
+                        faults.stream()
+                                .anyMatch(fault ->
+                                        isPast(part[1], fault.from())
+                                                && describes(part[2], fault)));
+    }
+
+    private static boolean isEvent(String words, JsonNode event) {
+        Statements forms = new Statements();
+        forms.add(
+                "started; on disk it found term <n>, (?:no vote|a vote for <node>), (?:an empty log|a log up to index <n> of term <n>)",
+                part ->
+                        has(
+                                event,
+                                "event",
+                                "started",
+                                "term",
+                                part[1],
+                                "vote",
+                                part[2].isEmpty() ? "null" : part[2],
+                                "lastIndex",
+                                parseLong("0" + part[3]),
+                                "lastTerm",
+                                parseLong("0" + part[4])));
+        forms.add(
+                "became <text> in term <n>(?:, led by <node>)?",
+                part ->
+                        has(event, "role", part[1], "term", part[2])
+                                && (part[3].isEmpty() || has(event, "leader", part[3])));
+        forms.add(
+                "(?:gave no vote yet|voted for <node>) in term <n>",
+                part -> has(event, "vote", part[1].isEmpty() ? "null" : part[1], "term", part[2]));
+        forms.add("learned of term <n>", part -> has(event, "event", "term", "term", part[1]));
+        forms.add(
+                "used the members <text>, (?:as its log begins with them|of index <n>, term <n>)",
+                part ->
+                        has(
+                                event,
+                                "members",
+                                part[1],
+                                "index",
+                                parseLong("0" + part[2]),
+                                "term",
+                                parseLong("0" + part[3])));
+        forms.add("stopped in order", part -> has(event, "event", "stopped"));
+        return forms.isTrue(words);
     }
 
     private void addStory() {
@@ -321,7 +505,8 @@ final class ScreenAudit {
                 part ->
                         faults.stream()
                                 .filter(fault ->
-                                        has(fault.strike(), "strike", part[2], "fault", part[3]))
+                                        has(fault.strike(), "strike", part[2])
+                                                && run.nameOf(fault).equals(part[3]))
                                 .anyMatch(fault ->
                                         part[4].isEmpty()
                                                 ? isPast(part[1], fault.to())
@@ -344,20 +529,25 @@ final class ScreenAudit {
                         records(part[2], part[3], part[4], part[5])
                                 .anyMatch(line -> isPast(part[1], line.path("nanos").asLong())));
         lines.add("<time>  what each node believed:", part -> isTime(part[1], moment));
+        lines.add("<node>: <text>", part -> isState(part[2], part[1], moment));
+    }
+
+    private boolean isState(String words, String node, long nanos) {
+        Statements forms = new Statements();
         // The record does not say when a node with a full disk gives up.
-        lines.add(
-                "<node>: not running",
+        forms.add(
+                "not running",
                 part ->
-                        isDown(part[1])
+                        isDown(node, nanos)
                                 || faults.stream()
                                         .anyMatch(fault ->
                                                 has(fault.strike(), "fault", "disk full")
-                                                        && fault.nodes().contains(part[1])
-                                                        && fault.isInForce(moment)));
-        lines.add(
-                "<node>: ([a-z-]+)(?: of <node>)? in term <n>, knew (?:of nothing that is|index <n> \\(of term <n>\\) to be) committed",
+                                                        && fault.nodes().contains(node)
+                                                        && fault.isInForce(nanos)));
+        forms.add(
+                "([a-z-]+)(?: of <node>)? in term <n>(?:, knew of nothing that is committed|, (?:knew|applied) index <n>(?: \\(of term <n>\\) to be committed)?)?",
                 part -> {
-                    List<JsonNode> life = sinceStart(run.events, part[1]);
+                    List<JsonNode> life = sinceStart(run.events, node, nanos);
                     JsonNode role =
                             life.stream()
                                     .filter(event -> event.has("role"))
@@ -367,49 +557,52 @@ final class ScreenAudit {
                                     .filter(event -> event.has("term") && !event.has("members"))
                                     .toList()
                                     .getLast();
-                    List<JsonNode> applied = sinceStart(run.applied, part[1]);
-                    return !isDown(part[1])
-                            && role.path("role").asText("follower").equals(part[2])
-                            && (part[3].isEmpty() || has(role, "leader", part[3]))
-                            && has(term, "term", part[4])
+                    List<JsonNode> applied = sinceStart(run.applied, node, nanos);
+                    return !isDown(node, nanos)
+                            && role.path("role").asText("follower").equals(part[1])
+                            && (part[2].isEmpty() || has(role, "leader", part[2]))
+                            && has(term, "term", part[3])
                             && (applied.isEmpty()
-                                    ? part[5].isEmpty()
-                                    : has(applied.getLast(), "index", part[5], "term", part[6]));
+                                    ? part[4].isEmpty()
+                                    : has(applied.getLast(), "index", part[4])
+                                            && (part[5].isEmpty()
+                                                    || has(applied.getLast(), "term", part[5])));
                 });
+        return forms.isTrue(words);
     }
 
-    private long lastStart(String node) {
+    private long lastStart(String node, long nanos) {
         return run.events("node", node, "event", "started").stream()
                 .mapToLong(event -> event.path("nanos").asLong())
-                .filter(nanos -> nanos <= moment)
+                .filter(started -> started <= nanos)
                 .max()
                 .orElseThrow();
     }
 
-    private List<JsonNode> sinceStart(List<JsonNode> records, String node) {
-        long start = lastStart(node);
+    private List<JsonNode> sinceStart(List<JsonNode> records, String node, long nanos) {
+        long start = lastStart(node, nanos);
         return records.stream()
                 .filter(line ->
                         has(line, "node", node)
                                 && line.path("nanos").asLong() >= start
-                                && line.path("nanos").asLong() <= moment)
+                                && line.path("nanos").asLong() <= nanos)
                 .toList();
     }
 
-    private boolean isDown(String node) {
+    private boolean isDown(String node, long nanos) {
         long lastSign =
                 Stream.concat(
-                                sinceStart(run.events, node).stream(),
-                                sinceStart(run.applied, node).stream())
+                                sinceStart(run.events, node, nanos).stream(),
+                                sinceStart(run.applied, node, nanos).stream())
                         .mapToLong(line -> line.path("nanos").asLong())
                         .max()
                         .orElseThrow();
-        return has(sinceStart(run.events, node).getLast(), "event", "stopped")
+        return has(sinceStart(run.events, node, nanos).getLast(), "event", "stopped")
                 || faults.stream()
                         .anyMatch(fault ->
                                 fault.nodes().contains(node)
                                         && fault.inForce() >= lastSign
-                                        && fault.inForce() <= moment
+                                        && fault.inForce() <= nanos
                                         && fault.strike()
                                                 .path("fault")
                                                 .asText()

@@ -38,6 +38,10 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
             int number,
             String text,
             @Nullable PowerLoss powerLoss) {
+        public Line at(long nanos) {
+            return new Line(nanos, node, offset, number, text, powerLoss);
+        }
+
         /// What a power failure undid, if this is its line and it undid anything.
         public Optional<PowerLoss> undone() {
             return Optional.ofNullable(powerLoss).filter(loss -> !loss.isEmpty());

@@ -70,7 +70,7 @@ public final class RelevantLogLines {
     public static List<RecordedLogs.Line> about(
             List<RecordedLogs.Line> meanwhile, List<Operation> operations) {
         Set<RecordedLogs.Line> chosen =
-                new HashSet<>(first(meanwhile, line -> TROUBLE.matcher(line.text()).find()));
+                new HashSet<>(first(meanwhile, line -> namesTrouble(line.text())));
         chosen.addAll(
                 first(
                         meanwhile,
@@ -96,8 +96,16 @@ public final class RelevantLogLines {
     public static Collection<RecordedLogs.Line> lastRoles(List<RecordedLogs.Line> lines) {
         Map<String, RecordedLogs.Line> byNode = new TreeMap<>();
         lines.stream()
-                .filter(line -> ROLE.matcher(line.text()).find())
+                .filter(line -> namesRole(line.text()))
                 .forEach(line -> byNode.put(line.node(), line));
         return byNode.values();
+    }
+
+    public static boolean namesRole(String line) {
+        return ROLE.matcher(line).find();
+    }
+
+    public static boolean namesTrouble(String line) {
+        return TROUBLE.matcher(line).find();
     }
 }

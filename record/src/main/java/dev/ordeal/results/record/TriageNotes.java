@@ -9,8 +9,13 @@ import org.jspecify.annotations.Nullable;
 /// @param whyNotBranched why the record has no [Inevitability]; empty if it has one
 /// @param bugId that of the finding; null if no triage gave it one, or an earlier release did
 /// @param check that of the finding, with which the reports begin although the run may violate others too; null like `bugId`
+/// @param shrunk whether the plan is a result of shrinking, even if that ended early
 public record TriageNotes(
-        boolean minimal, String whyNotBranched, @Nullable String bugId, @Nullable String check) {
+        boolean minimal,
+        String whyNotBranched,
+        @Nullable String bugId,
+        @Nullable String check,
+        boolean shrunk) {
     public static final TriageNotes NONE =
             new TriageNotes(
                     false, "only ordeal explore measures it, after it has shrunk a finding");
@@ -19,18 +24,23 @@ public record TriageNotes(
 
     public TriageNotes {
         Objects.requireNonNull(whyNotBranched);
+        shrunk |= minimal;
     }
 
     public TriageNotes(boolean minimal, String whyNotBranched) {
-        this(minimal, whyNotBranched, null, null);
+        this(minimal, whyNotBranched, null, null, false);
+    }
+
+    public TriageNotes ofShrunkPlan() {
+        return new TriageNotes(minimal, whyNotBranched, bugId, check, true);
     }
 
     public TriageNotes withBugId(String id) {
-        return new TriageNotes(minimal, whyNotBranched, id, check);
+        return new TriageNotes(minimal, whyNotBranched, id, check, shrunk);
     }
 
     public TriageNotes withCheck(String name) {
-        return new TriageNotes(minimal, whyNotBranched, bugId, name);
+        return new TriageNotes(minimal, whyNotBranched, bugId, name, shrunk);
     }
 
     public void write(RunDirectory run) {

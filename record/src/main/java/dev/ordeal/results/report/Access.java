@@ -51,6 +51,14 @@ record Access(@Nullable Object key, Object value, boolean isElement) {
         return writes;
     }
 
+    /// The same, but for an operation that the user described, its unique value.
+    static List<Access> sent(Operation operation) {
+        List<Access> writes = writes(operation);
+        return writes.isEmpty() && operation.argument() instanceof String value
+                ? List.of(new Access(operation.key(), value, false))
+                : writes;
+    }
+
     private static void read(
             List<Access> reads, @Nullable Object f, @Nullable Object key, @Nullable Object value) {
         String name = String.valueOf(f);

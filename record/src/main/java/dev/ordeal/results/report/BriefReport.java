@@ -2,6 +2,7 @@ package dev.ordeal.results.report;
 
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
@@ -19,6 +20,13 @@ import java.util.stream.Stream;
 final class BriefReport {
     /// The lines that a command prints around it must fit on the screen too.
     static final int MAX_LINES = 18;
+
+    /// With the states and log lines of a replicated system.
+    static final int MAX_LINES_WITH_NODES = 30;
+
+    private static final int MIN_FACTS = 3;
+    private static final int MIN_LOG_LINES = 6;
+    private static final int MAX_LOG_LINES = 10;
 
     private static final int MAX_NOTES = 3;
     private static final int MAX_INDEXES = 2;
@@ -47,12 +55,29 @@ final class BriefReport {
         end.addAll(notes(run));
         run.chosenLogs().ifPresent(logs -> lines.addAll(logs.lines(MAX_INDEXES)));
         lines.addAll(evidence(run, violated.getFirst(), MAX_LINES - lines.size() - end.size()));
+        run.nodeReport()
+                .ifPresent(nodes -> {
+                    addPart(lines, NodeReport.HEADING, nodes.briefStateLines());
+                    int room = MAX_LINES_WITH_NODES - 1 - lines.size() - end.size();
+                    addPart(
+                            lines,
+                            LogExcerpt.HEADING,
+                            nodes.excerpt()
+                                    .briefLines(Math.clamp(room, MIN_LOG_LINES, MAX_LOG_LINES)));
+                });
         lines.addAll(end);
         // The rows belong to the sentence, which would wrap over as many lines with them.
         RowTable.of(run).ifPresent(table -> lines.addAll(1, table.lines()));
         return lines.stream()
                 .map(line -> Printable.line(line) + "\n")
                 .collect(Collectors.joining());
+    }
+
+    private static void addPart(List<String> lines, String heading, List<String> part) {
+        if (!part.isEmpty()) {
+            lines.add(heading);
+            lines.addAll(part);
+        }
     }
 
     /// The other checks, and the other kinds of evidence of the first one.
@@ -107,31 +132,41 @@ final class BriefReport {
     }
 
     private static List<String> evidence(ReportedRun run, Finding finding, int maxLines) {
-        Evidence piece = Findings.evidence(finding).getFirst();
+        ChosenViolation violation = run.violation().orElseThrow();
         // The lanes of an application have the operations that matter, and its headline has what
         // the check read.
+        boolean hasLanes =
+                run.isApplication() && run.requestLanes().isPresent() && !run.hasReplicas();
+        List<Integer> candidates =
+                hasLanes
+                        ? run.suspects().stream().map(Operation::index).distinct().sorted().toList()
+                        : violation.named.operations();
         List<Integer> operations =
-                (run.isApplication() && run.requestLanes().isPresent()
-                                ? run.suspects().stream().map(Operation::index)
-                                : piece.operations().stream())
-                        .distinct()
-                        .sorted()
-                        .toList();
-        int skipped = Math.max(0, operations.size() - MAX_OPERATIONS);
-        List<String> rows =
-                new ArrayList<>(
-                        TextReport.rows(
-                                run,
-                                operations.subList(skipped, operations.size()),
-                                piece.nodeFacts()));
+                hasLanes
+                        ? PageData.first(candidates.reversed(), MAX_OPERATIONS).reversed()
+                        : violation.named.operations(MAX_OPERATIONS);
+        int skipped = candidates.size() - operations.size();
+        List<NodeFact> facts =
+                run.nodeReport().isPresent() ? violation.ownFacts() : violation.nodeFacts;
+        if (finding.check().equals("invariants") && facts.size() > MIN_LOG_LINES) {
+            // The lines of an observer end with the step that broke the rule.
+            skipped += facts.size() - MIN_LOG_LINES;
+            facts = facts.subList(facts.size() - MIN_LOG_LINES, facts.size());
+        }
+        List<String> rows = new ArrayList<>(TextReport.rows(run, operations, facts));
         // Traced calls tell more than log lines.
-        int room = Math.max(0, maxLines - 1 - operations.size() + skipped);
+        int room = Math.max(0, maxLines - 1 - operations.size());
         run.requestLanes()
-                .ifPresent(lanes -> rows.addAll(operations.size() - skipped, lanes.lines(room)));
+                .ifPresent(lanes ->
+                        rows.addAll(
+                                run.hasReplicas() ? rows.size() : operations.size(),
+                                lanes.lines(room)));
         if (rows.isEmpty()) {
             return List.of();
         }
-        List<String> lines = new ArrayList<>(PageData.first(rows, Math.max(1, maxLines - 1)));
+        // What the headline names is shown even if there is no room.
+        int needed = hasLanes ? 1 : operations.size() + MIN_FACTS;
+        List<String> lines = new ArrayList<>(PageData.first(rows, Math.max(needed, maxLines - 1)));
         int more = skipped + rows.size() - lines.size();
         lines.addFirst(
                 "Evidence (%s)%s"

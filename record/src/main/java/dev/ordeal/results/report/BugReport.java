@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 final class BugReport {
     private static final int MAX_TITLE = 140;
     private static final int MAX_CALLS = 20;
+    private static final int MAX_FACTS = 30;
 
     private final ReportedRun run;
     private final FindingCard card;
@@ -91,6 +92,12 @@ final class BugReport {
                 paragraphs.add("And " + table.more() + " more.");
             }
         }
+        if (run.hasReplicas()) {
+            addBlock(
+                    "The nodes recorded:",
+                    TextReport.rows(
+                            run, List.of(), PageData.first(violation.ownFacts(), MAX_FACTS)));
+        }
         SerialColumns.allOf(run.judgement()).stream()
                 .limit(1)
                 .forEach(columns -> {
@@ -151,6 +158,11 @@ final class BugReport {
                                         "In the order of time:",
                                         run.telling().map(Story::course).orElse(List.of())));
         addBlock("Logged at that time:", cause.logs());
+        run.nodeReport()
+                .ifPresent(nodes -> {
+                    addBlock("## " + NodeReport.HEADING, nodes.stateLines());
+                    addBlock("## " + LogExcerpt.HEADING, nodes.excerpt().lines());
+                });
     }
 
     private void addScript(RunFacts facts, RunDirectory directory) {

@@ -9,12 +9,9 @@ import dev.ordeal.results.record.RelevantLogLines;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.VersionsAlone;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What led up to the chosen violation. Only the claim is a conclusion, and it rests on experiments. Every other sentence states
@@ -35,7 +32,6 @@ record Cause(
         List<String> logs) {
     static final String HEADING = "What led up to it";
 
-    private static final int MAX_FAULTS = 3;
     private static final int MAX_OBSERVATIONS = 3;
     private static final int MAX_LOG_LINES = 3;
     private static final int MAX_LOG_LINE = 160;
@@ -50,11 +46,12 @@ record Cause(
                         ? strikes.stream().filter(strike -> damage.distanceTo(strike) == 0).toList()
                         : strikes;
         PowerFailures power = new PowerFailures(run);
+        ListedFaults chosen =
+                !run.hasReplicas() || isNarrowed
+                        ? ListedFaults.nearDamage(run, violation, candidates)
+                        : ListedFaults.atNodes(run, violation, candidates);
         List<String> faults =
-                candidates.reversed().stream()
-                        .sorted(nearestFirst(run, violation))
-                        .limit(MAX_FAULTS)
-                        .sorted(Comparator.comparingLong(Timeline.Strike::fromNanos))
+                chosen.shown().stream()
                         .map(strike ->
                                 Printable.line(
                                         "At %s %s.%s%s"
@@ -78,7 +75,7 @@ record Cause(
                         ? "Its episode had 1 fault:"
                         : candidates.size() < strikes.size()
                                 ? leadOfDamage(candidates.size(), strikes.size())
-                                : lead(facts, run, violation, strikes.size()),
+                                : lead(facts, run, violation, strikes.size(), chosen.remark()),
                 faults,
                 logs(run));
     }
@@ -164,43 +161,11 @@ record Cause(
                 .toList();
     }
 
-    /// The final reads of an application come long after the damage, so its faults are chosen by the calls.
-    private static Comparator<Timeline.Strike> nearestFirst(
-            ReportedRun run, ChosenViolation violation) {
-        Damage damage = run.damage();
-        if (!run.isApplication() || damage.isEmpty()) {
-            return Comparator.comparing(
-                            (Timeline.Strike strike) -> Boolean.FALSE.equals(strike.effective()))
-                    .thenComparing(strike -> !meets(strike, run, violation))
-                    // The headline may name a node that a partition had cut off.
-                    .thenComparing(strike ->
-                            !strike.kind().equals("partition") || !meets(strike, run, violation));
-        }
-        Set<String> services =
-                damage.touches().stream()
-                        .flatMap(call -> Stream.of(call.from(), call.to()))
-                        .collect(Collectors.toSet());
-        return Comparator.comparing((Timeline.Strike strike) ->
-                        !strike.nodes().isEmpty()
-                                && strike.nodes().stream().noneMatch(services::contains))
-                .thenComparing(strike ->
-                        damage.operations().stream()
-                                .noneMatch(operation -> run.overlap(strike, operation)))
-                .thenComparingLong(damage::distanceTo);
-    }
-
-    private static boolean meets(
-            Timeline.Strike strike, ReportedRun run, ChosenViolation violation) {
-        return strike.toNanos() >= violation.atNanos
-                || violation.operations.stream()
-                        .anyMatch(operation -> run.overlap(strike, operation));
-    }
-
     /// Only the shrinker can tell that a fault is needed, or that none is.
     ///
     /// @param earlier the number of faults that began before the violation
     private static String lead(
-            RunFacts facts, ReportedRun run, ChosenViolation violation, int earlier) {
+            RunFacts facts, ReportedRun run, ChosenViolation violation, int earlier, String end) {
         int injected = run.timeline.struck().size();
         boolean isTested = violation.needsEachFault(run.triage()) && earlier == injected;
         if (earlier == 0) {
@@ -215,15 +180,13 @@ record Cause(
             return (isTested ? "No fault is needed." : "No fault was injected.") + network;
         }
         String faults = Plural.of(earlier, "fault");
-        String end = earlier > MAX_FAULTS ? "; these are nearest to the evidence:" : ":";
+
         if (isTested) {
             return "The shrunk plan needs " + faults + end;
         }
         return violation.hasMoment
                 ? faults + " came before the violation" + end
-                : "The check names no time, and the run had "
-                        + faults
-                        + (earlier > MAX_FAULTS ? ", such as:" : ":");
+                : "The check names no time, and the run had " + faults + end;
     }
 
     private static String leadOfDamage(int inForce, int all) {
@@ -235,7 +198,7 @@ record Cause(
                 + inForce
                 + (inForce == 1 ? " was" : " were")
                 + " in force during these calls"
-                + (inForce > MAX_FAULTS ? ", such as:" : ":");
+                + (inForce > ListedFaults.MAX_NEAR_DAMAGE ? ", such as:" : ":");
     }
 
     List<String> lines() {

@@ -6,11 +6,13 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.commit.NodeFact;
+import dev.ordeal.checker.diagnosis.Diagnosis;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.record.TriageNotes;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The one violation that the first screen of a report describes: the piece of evidence that gives the verdict its sentence. The faults,
@@ -29,6 +31,10 @@ final class ChosenViolation {
 
     final List<NodeFact> nodeFacts;
     final Writers writers;
+    final NamedInSentence named;
+
+    /// The operations that asked for the entries of the evidence, if it has only lines of logs.
+    private final List<Operation> operationsOfEntries;
 
     /// @param judgement a violated one
     ChosenViolation(ReportedRun run, Judgement judgement) {
@@ -38,6 +44,9 @@ final class ChosenViolation {
         operations =
                 evidence.operations().stream().distinct().map(run.history()::operation).toList();
         nodeFacts = evidence.nodeFacts();
+        named = new NamedInSentence(run.history(), evidence);
+        operationsOfEntries =
+                operations.isEmpty() ? run.entries.operationsOf(nodeFacts) : List.of();
         hasMoment = !operations.isEmpty() || !nodeFacts.isEmpty() || evidence.atNanos() != null;
         writers = new Writers(run.history(), judgement.violated());
     }
@@ -48,7 +57,7 @@ final class ChosenViolation {
 
     /// When the damage was done at the latest. A fault that began later has nothing to do with it.
     long damagedNanos(ReportedRun run) {
-        if (evidence().symptom().equals("two holders")) {
+        if (evidence().symptom().equals(Diagnosis.TWO_HOLDERS)) {
             // The release in the evidence only proves that the first holder still had the lock.
             return operations.stream()
                     .filter(operation -> operation.f().equals("acquire"))
@@ -89,19 +98,16 @@ final class ChosenViolation {
                                 .allMatch(rule::equals));
     }
 
-    /// The operations of the evidence, then the others that wrote what these read.
+    /// The operations of the evidence, then the others that wrote what these read or what its nodes applied.
     List<Operation> withWriters() {
         Stream<Operation> wrote =
                 operations.stream()
                         .flatMap(reader -> writers.sources(reader).stream())
                         .map(Writers.Source::writer);
-        return Stream.concat(operations.stream(), wrote).distinct().toList();
-    }
-
-    /// Whether the verdict names the value of this operation. A check of the database quotes a row, and does not know who made it.
-    boolean quotes(Operation operation) {
-        return operation.argument() instanceof String value
-                && finding.verdict().sentence().contains("\"" + value + "\"");
+        return Stream.of(operations.stream(), wrote, operationsOfEntries.stream())
+                .flatMap(Function.identity())
+                .distinct()
+                .toList();
     }
 
     /// The operations of the evidence, the latest first; of long evidence only a dozen.
@@ -115,5 +121,12 @@ final class ChosenViolation {
     /// When the first operation of the evidence began; without operations, when the violation was visible.
     long sinceNanos() {
         return operations.stream().mapToLong(Operation::invokedNanos).min().orElse(atNanos);
+    }
+
+    /// The facts that are the evidence itself, including the log of a crash. Log lines beside operations only explain those.
+    List<NodeFact> ownFacts() {
+        return nodeFacts.stream()
+                .filter(fact -> operations.isEmpty() || !fact.isLogLine())
+                .toList();
     }
 }

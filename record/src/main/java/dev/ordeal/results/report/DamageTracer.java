@@ -251,7 +251,8 @@ final class DamageTracer {
     private Optional<Damage> ofOperations() {
         Stream<Operation> quoted =
                 run.history().operations().stream()
-                        .filter(operation -> !isFinalRead(operation) && violation.quotes(operation))
+                        .filter(operation ->
+                                !isFinalRead(operation) && violation.named.hasArgumentOf(operation))
                         .filter(this::mayHaveReplacedLostRow)
                         .limit(MAX_OPERATIONS - 1);
         List<Operation> named =

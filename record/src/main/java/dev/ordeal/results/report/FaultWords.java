@@ -75,6 +75,11 @@ record FaultWords(Timeline.Strike strike, boolean isPast) {
             case "fail" -> "a disk call of " + where + is() + "refused with an I/O error";
             case "partition" ->
                     "the network" + is() + "partitioned" + lasting() + " (" + where + ")";
+            case "clock" ->
+                    byName()
+                            + (isPast && strike.clock() != null
+                                    ? ": " + strike.clock().sentence()
+                                    : "");
             case "outside" -> ofOutside();
             case "tcp" -> ofConnections();
             default -> byName();

@@ -72,20 +72,21 @@ record FindingCard(
     }
 
     private static Optional<RowTable> operations(ReportedRun run) {
-        List<Integer> indexes = evidence(run).operations().stream().distinct().sorted().toList();
-        if (indexes.isEmpty() || run.requestLanes().isPresent()) {
+        NamedInSentence named = run.violation().orElseThrow().named;
+        List<Integer> indexes = named.operations(MAX_OPERATIONS);
+        if (indexes.isEmpty() || (run.requestLanes().isPresent() && !run.hasReplicas())) {
             return Optional.empty();
         }
-        int skipped = Math.max(0, indexes.size() - MAX_OPERATIONS);
+        int skipped = named.operations().size() - indexes.size();
         return Optional.of(
                 new RowTable(
-                        List.of("called", "node", "operation", "outcome"),
+                        List.of("called", "by", "node", "operation", "outcome"),
                         indexes.stream()
-                                .skip(skipped)
                                 .map(run.history()::operation)
                                 .map(operation ->
                                         List.of(
                                                 Descriptions.at(operation.invokedNanos()),
+                                                run.caller(operation.process()),
                                                 Objects.toString(operation.node(), ""),
                                                 "#"
                                                         + operation.index()

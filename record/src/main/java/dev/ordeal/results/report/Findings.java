@@ -6,6 +6,7 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.KeyResult;
 import dev.ordeal.checker.Titles;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.linear.Plural;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -154,11 +155,14 @@ final class Findings {
     }
 
     /// The operations to show: all of a violation, or the end of an order.
-    static List<Integer> shown(Finding finding, Evidence piece, int most) {
-        List<Integer> all = piece.operations();
-        return finding.verdict() instanceof Verdict.Undecided
-                ? all.subList(Math.max(0, all.size() - Math.min(most, 16)), all.size())
-                : PageData.first(all, most);
+    static List<Integer> shown(History history, Finding finding, Evidence piece, int most) {
+        if (finding.verdict() instanceof Verdict.Undecided) {
+            List<Integer> order = piece.operations();
+            return order.subList(Math.max(0, order.size() - Math.min(most, 16)), order.size());
+        }
+        NamedInSentence named = new NamedInSentence(history, piece);
+        List<Integer> operations = named.operations();
+        return operations.size() <= most ? operations : named.operations(most);
     }
 
     /// The numbers among the figures, such as `steps 1,204`.

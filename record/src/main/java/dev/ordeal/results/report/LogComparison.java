@@ -8,7 +8,9 @@ import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
+import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.record.Secrets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,13 +18,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What the nodes applied, side by side, for a violation of the check `commit`. It begins at the first index where their records differ,
-/// or at the evidence if they all agree.
+/// or at the evidence if they all agree, and has each index that the headline names.
 ///
 /// @param heads one for each column; nodes with equal entries share one
 record LogComparison(String caption, List<String> heads, List<Row> rows) {
@@ -31,10 +35,11 @@ record LogComparison(String caption, List<String> heads, List<Row> rows) {
     private static final int MAX_ROWS = 5;
     private static final int MAX_ENTRY = 60;
 
-    record Row(long index, boolean differs, List<Cell> cells) {}
+    /// @param isNamed whether the headline or the caption names its index
+    record Row(long index, boolean isNamed, boolean differs, List<Cell> cells) {}
 
     /// @param entry the command and its effect
-    /// @param term with its leader; empty if the node applied nothing there
+    /// @param term with its leader; empty if neither is known
     /// @param client what the client was told; empty for an entry that no operation asked for
     record Cell(String entry, String term, String client) {
         static final Cell NONE = new Cell("–", "", "");
@@ -52,16 +57,20 @@ record LogComparison(String caption, List<String> heads, List<Row> rows) {
             return Optional.empty();
         }
         List<NodeStreams> nodes = run.nodesOrLogged();
+        SortedSet<Long> named =
+                chosen.finding.isAboutCommits() ? chosen.named.indexes() : new TreeSet<>();
         Divergence first = Divergence.first(nodes).orElse(null);
         if (first != null) {
+            named.add(first.index());
             String caption = "The nodes' records first differ at index " + first.index() + ".";
             return Optional.of(
-                    new Window(run, nodes, first.index(), first.hasSameEntry()).table(caption));
+                    new Window(run, nodes, first.index(), named, first.hasSameEntry())
+                            .table(caption));
         }
         return indexOf(run, nodes, chosen)
                 .filter(index -> chosen.finding.isAboutCommits())
                 .map(index ->
-                        new Window(run, nodes, index, false)
+                        new Window(run, nodes, index, named, false)
                                 .table(
                                         "The nodes agree on every index that they applied. These entries are nearest to the evidence."));
     }
@@ -94,10 +103,14 @@ record LogComparison(String caption, List<String> heads, List<Row> rows) {
         return rows.stream().map(row -> texts(label(row), row, Cell::inWords)).toList();
     }
 
-    /// For a terminal, with two lines for each index.
+    /// For a terminal, with two lines for each index. Named rows are never left out.
     List<String> lines(int maxRows) {
         List<List<String>> table = new ArrayList<>(List.of(columns()));
-        for (Row row : PageData.first(rows, maxRows)) {
+        long room = maxRows - rows.stream().filter(Row::isNamed).count();
+        for (Row row : rows) {
+            if (!row.isNamed && room-- <= 0) {
+                continue;
+            }
             table.add(texts(label(row), row, Cell::entry));
             table.add(
                     texts("", row, cell -> "  " + new Cell("", cell.term, cell.client).inWords()));
@@ -117,13 +130,18 @@ record LogComparison(String caption, List<String> heads, List<Row> rows) {
     ///
     /// @param showsStates whether the entries alone would not show the difference
     private record Window(
-            ReportedRun run, List<NodeStreams> nodes, long firstIndex, boolean showsStates) {
+            ReportedRun run,
+            List<NodeStreams> nodes,
+            long firstIndex,
+            Set<Long> named,
+            boolean showsStates) {
         LogComparison table(String caption) {
             Map<String, Map<Long, Applied>> logs = new LinkedHashMap<>();
             nodes.forEach(node -> addLogs(node, logs));
             List<Long> indexes =
-                    logs.values().stream()
-                            .flatMap(log -> log.keySet().stream())
+                    Stream.concat(
+                                    named.stream(),
+                                    logs.values().stream().flatMap(log -> log.keySet().stream()))
                             .distinct()
                             .sorted()
                             .toList();
@@ -144,6 +162,7 @@ record LogComparison(String caption, List<String> heads, List<Row> rows) {
                 rows.add(
                         new Row(
                                 index,
+                                named.contains(index),
                                 records.stream()
                                         .anyMatch(record -> differ(records.getFirst(), record)),
                                 columns.keySet().stream()
@@ -158,16 +177,14 @@ record LogComparison(String caption, List<String> heads, List<Row> rows) {
             Map<Long, Applied> log = new HashMap<>();
             logs.put(node.node(), log);
             for (Applied record : node.applied()) {
-                if (record.index() < firstIndex || record.index() >= firstIndex + MAX_ROWS) {
+                boolean isNear =
+                        record.index() >= firstIndex && record.index() < firstIndex + MAX_ROWS;
+                if (!isNear && !named.contains(record.index())) {
                     continue;
                 }
                 if (differ(log.getOrDefault(record.index(), record), record)) {
                     log = new HashMap<>();
-                    logs.put(
-                            node.node()
-                                    + " from "
-                                    + Descriptions.at(record.nanos() - run.originNanos),
-                            log);
+                    logs.put(node.node() + " from " + Descriptions.at(run.recorded(record)), log);
                 }
                 log.putIfAbsent(record.index(), record);
             }
@@ -186,32 +203,51 @@ record LogComparison(String caption, List<String> heads, List<Row> rows) {
             }
             String reason = record.result() == null ? "" : " (" + record.result() + ")";
             String entry =
-                    Descriptions.cut(Printable.line(record.entry().request()), MAX_ENTRY)
+                    Descriptions.cut(
+                                    Printable.line(Secrets.KNOWN.masked(record.entry().request())),
+                                    MAX_ENTRY)
                             + (record.applied() || record.isSnapshot()
                                     ? ""
                                     : ", no effect" + reason)
                             + (showsStates && record.digest() != null
                                     ? ", state " + record.digest()
                                     : "");
-            return new Cell(entry, record.hasTerm() ? term(record.term()) : "", client(record));
+            return new Cell(entry, origin(record), client(record));
         }
 
-        private String term(long term) {
-            String leaders =
-                    nodes.stream()
-                            .filter(node ->
-                                    node.events().stream()
-                                            .anyMatch(event ->
-                                                    event instanceof NodeEvent.Role role
-                                                            && role.leads()
-                                                            && role.term() == term))
-                            .map(NodeStreams::node)
-                            .collect(joining(" and "));
-            return "term " + term + (leaders.isEmpty() ? "" : ", led by " + leaders);
+        /// Without the leader of the entry's term, the next best hint is who led when the node applied it.
+        private String origin(Applied record) {
+            String term = record.hasTerm() ? "term " + record.term() : "";
+            String leaders = record.hasTerm() ? leaders(record.term()) : "";
+            if (!leaders.isEmpty()) {
+                return term + ", led by " + leaders;
+            }
+            return new NodeStates(run)
+                    .leaderFor(record.node(), run.recorded(record))
+                    .map(leader ->
+                            (term.isEmpty() ? "" : term + ", ")
+                                    + "applied when "
+                                    + leader
+                                    + " was last known to lead")
+                    .orElse(term);
+        }
+
+        private String leaders(long term) {
+            return nodes.stream()
+                    .filter(node ->
+                            node.events().stream()
+                                    .anyMatch(event ->
+                                            event instanceof NodeEvent.Role role
+                                                    && role.leads()
+                                                    && role.term() == term))
+                    .map(NodeStreams::node)
+                    .collect(joining(" and "));
         }
 
         private String client(Applied record) {
-            return operationOf(record)
+            return run.entries
+                    .operationOf(record)
+                    .map(Operation::index)
                     .map(operation -> {
                         String when = Descriptions.at(run.history().lastNanos(operation));
                         return "#"
@@ -223,31 +259,6 @@ record LogComparison(String caption, List<String> heads, List<Row> rows) {
                                 };
                     })
                     .orElse("");
-        }
-
-        /// A client may have sent its command again, and the last attempt has the final answer. A line of a log names no command, so it
-        /// belongs to an operation only if no other one writes its value.
-        private Optional<Integer> operationOf(Applied record) {
-            List<Integer> operations =
-                    IntStream.range(0, run.history().size())
-                            .filter(operation -> asksFor(operation, record))
-                            .boxed()
-                            .toList();
-            return record.command() != null || operations.size() == 1
-                    ? operations.reversed().stream().findFirst()
-                    : Optional.empty();
-        }
-
-        private boolean asksFor(int operation, Applied record) {
-            if (record.command() != null) {
-                return record.command().equals(run.history().command(operation));
-            }
-            return record.value() != null
-                    && Access.writes(run.history().operation(operation)).stream()
-                            .filter(write ->
-                                    record.key() == null
-                                            || record.key().equals(String.valueOf(write.key())))
-                            .anyMatch(write -> write.value().toString().equals(record.value()));
         }
     }
 }

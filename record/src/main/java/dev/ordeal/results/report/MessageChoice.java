@@ -77,17 +77,17 @@ final class MessageChoice {
             choose(operation, end(operation), request.and(fits), 1);
         }
         operations.stream()
-                .filter(operation -> !sent(operation).equals(Access.writes(operation)))
+                .filter(operation -> !Access.sent(operation).equals(Access.writes(operation)))
                 .forEach(this::chooseLastCall);
         for (Operation operation : operations) {
-            if (!sent(operation).isEmpty()) {
+            if (!Access.sent(operation).isEmpty()) {
                 // A value that travels late, or twice, may do so after the violation.
                 long lastNanos = endNanos + timeoutNanos;
                 choose(operation, lastNanos, ofNodes.and(names(operation)), PER_LINK);
             }
         }
         for (Operation operation : operations) {
-            if (sent(operation).isEmpty()) {
+            if (Access.sent(operation).isEmpty()) {
                 choose(operation, end(operation), ofNodes.and(names(operation)), PER_LINK);
             }
         }
@@ -112,14 +112,6 @@ final class MessageChoice {
         }
     }
 
-    /// What an operation writes; for one of an application, its unique value.
-    private static List<Access> sent(Operation operation) {
-        List<Access> writes = Access.writes(operation);
-        return writes.isEmpty() && operation.argument() instanceof String value
-                ? List.of(new Access(operation.key(), value, false))
-                : writes;
-    }
-
     private long end(Operation operation) {
         return operation.returnedNanos() == Operation.NEVER
                 ? operation.invokedNanos() + timeoutNanos
@@ -127,9 +119,9 @@ final class MessageChoice {
     }
 
     /// Whether a message has the key of the operation, and a value that it writes, if it writes any.
-    private static Predicate<RecordedMessage> names(Operation operation) {
+    static Predicate<RecordedMessage> names(Operation operation) {
         List<Predicate<String>> ways = new ArrayList<>();
-        for (Access write : sent(operation)) {
+        for (Access write : Access.sent(operation)) {
             ways.add(hasWord(write.key()).and(hasWord(write.value())));
         }
         if (ways.isEmpty()) {

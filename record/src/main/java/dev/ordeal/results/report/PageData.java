@@ -118,6 +118,7 @@ final class PageData {
         BitSet chosen = chosen(run.judgement());
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("timed", history.timed());
+        json.put("lateLogs", run.hasLateLogs());
         json.put("beginNanos", beginNanos());
         json.put("endNanos", history.endNanos());
         json.put("notes", notes());
@@ -171,8 +172,8 @@ final class PageData {
     }
 
     private Map<String, Object> shown(Finding finding, Evidence piece) {
-        List<Integer> operations = Findings.shown(finding, piece, MAX_EVIDENCE_OPERATIONS);
-        int leftOut = piece.operations().size() - operations.size();
+        List<Integer> operations = Findings.shown(history, finding, piece, MAX_EVIDENCE_OPERATIONS);
+        int leftOut = Math.max(0, piece.operations().size() - operations.size());
         List<UnknownOutcome> unknown = first(piece.unknownOutcomes(), MAX_FACTS);
         Map<String, Object> shown = new LinkedHashMap<>();
         shown.put("kind", piece.kind());
@@ -195,6 +196,9 @@ final class PageData {
                 "arrows",
                 piece.steps().isEmpty() ? EvidenceGraph.arrows(history, operations) : List.of());
         shown.put("facts", first(piece.nodeFacts(), MAX_FACTS));
+        shown.put(
+                "factTimes",
+                first(piece.nodeFacts(), MAX_FACTS).stream().map(run::timeOf).toList());
         shown.put("unknownOutcomes", unknown.stream().map(UnknownOutcome::sentence).toList());
         shown.put("factsLeftOut", Math.max(0, piece.nodeFacts().size() - MAX_FACTS));
         return shown;
@@ -259,7 +263,7 @@ final class PageData {
         TreeSet<Integer> core = new TreeSet<>();
         for (Finding finding : judgement.findings()) {
             for (Evidence piece : first(Findings.evidence(finding), MAX_EVIDENCE)) {
-                core.addAll(Findings.shown(finding, piece, MAX_EVIDENCE_OPERATIONS));
+                core.addAll(Findings.shown(history, finding, piece, MAX_EVIDENCE_OPERATIONS));
             }
         }
         int each = Math.max(5, MAX_AROUND_EVIDENCE / divisor / Math.max(1, core.size()) / 2);

@@ -38,7 +38,15 @@ final class ReportSections {
                     new Ours("serial", SerialColumns.HEADING, false, SerialColumns::page),
                     new Ours("logs", LogComparison.HEADING, false, ReportSections::logs),
                     new Ours("evidence", "The evidence", false, ReportSections::evidence),
+                    new Ours("node-lines", LogExcerpt.HEADING, false, ReportedRun::nodeReport),
                     new Ours("faults", "Faults and leaders", true, ReportSections::faults),
+                    new Ours(
+                            "clocks",
+                            "Clock offsets",
+                            true,
+                            run ->
+                                    Optional.of(ClockOffset.allOf(run.timeline))
+                                            .filter(offsets -> !offsets.isEmpty())),
                     load("operations", "Operations of each client"),
                     new Ours(
                             "trace",
@@ -192,13 +200,27 @@ final class ReportSections {
                 it -> nodes.add(new Node(it.node(), PageData.first(it.spans(), MAX_SPANS))));
         Timeline it = run.timeline;
         Map<String, Object> shown = new TreeMap<>(Map.of("nodes", nodes, "phases", it.phases()));
-        shown.put("leaders", it.leaders());
+        shown.put(
+                "leaders",
+                it.leaders().isEmpty() && run.lives.isEmpty() ? loggedLeaders(run) : it.leaders());
         shown.put("failures", it.failures());
         List<VersionChange> versions = VersionChange.allIn(run.history());
         if (!versions.isEmpty()) {
             shown.put("versions", versions);
         }
         return load(run).map(any -> shown);
+    }
+
+    private static List<Timeline.Leader> loggedLeaders(ReportedRun run) {
+        return new NodeStates(run)
+                .elections().stream()
+                        .limit(MAX_SPANS)
+                        .map(election ->
+                                new Timeline.Leader(
+                                        election.node(),
+                                        election.event().term(),
+                                        election.atNanos()))
+                        .toList();
     }
 
     /// The specification of the run, and the command that repeats it.

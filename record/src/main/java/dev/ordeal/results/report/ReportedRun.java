@@ -3,11 +3,12 @@ package dev.ordeal.results.report;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.Divergence;
+import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.history.HistoryFormatException;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.RunPhase;
@@ -28,6 +29,7 @@ import dev.ordeal.results.trace.Span;
 import dev.ordeal.results.trace.Traces;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -55,6 +57,12 @@ public final class ReportedRun {
     /// Empty if nothing is known about the run, such as its nodes' clocks.
     final List<NodeTimelines> lives;
 
+    final LogEntries entries;
+
+    /// Set once the logs are read. The times of the facts are needed before, to choose which lines to read.
+    private LineTimes lineTimes = LineTimes.NONE;
+
+    private final @Nullable NodeReport nodeReport;
     private final RecordedMessages messages;
     private final Traces traces;
     private final OperationEnds ends;
@@ -145,6 +153,10 @@ public final class ReportedRun {
         this.originNanos = facts == null ? 0 : facts.originNanos();
         Stream<NodeStreams> known = facts == null ? Stream.empty() : nodes.stream();
         this.lives = known.map(node -> NodeTimelines.of(node, originNanos, timeline)).toList();
+        this.entries =
+                nodes.isEmpty() && logs != null
+                        ? LogEntries.logged(history, logs.directory(), originNanos)
+                        : LogEntries.recorded(history, this.nodes);
         boolean hasStory = facts != null && !judgement.violated().isEmpty();
         this.calls = hasStory ? ServiceCalls.of(this) : List.of();
         this.serialEpisode = hasStory ? SerialEpisode.of(this, judgement).orElse(null) : null;
@@ -158,7 +170,8 @@ public final class ReportedRun {
         this.logLines =
                 logs == null || facts == null || facts.cluster().equals("sim")
                         ? RecordedLogs.Excerpt.NONE
-                        : logs.nearest(moments, LOG_LINES_PER_NODE);
+                        : dated(logs.nearest(moments, LOG_LINES_PER_NODE), facts);
+        this.lineTimes = new LineTimes(logLines.lines());
         this.disks =
                 logs != null && hasStory
                         ? RecordedDisks.read(logs.directory())
@@ -174,6 +187,8 @@ public final class ReportedRun {
                                 .orElse(null);
         this.diskCalls = new DiskCalls(this).during(suspects());
         this.requestLanes = first == null ? null : RequestLanes.of(this, damage).orElse(null);
+        this.nodeReport =
+                first == null || !hasReplicas() ? null : NodeReport.of(this, first).orElse(null);
         this.cause = facts == null || violation == null ? null : Cause.of(facts, this, violation);
         this.logComparison = first == null ? null : LogComparison.of(this, first).orElse(null);
         this.text = Secrets.KNOWN.masked(TextReport.of(this));
@@ -197,11 +212,42 @@ public final class ReportedRun {
                 : MessageDiagram.of(facts, this, violation, messagesShown);
     }
 
+    private RecordedLogs.Excerpt dated(RecordedLogs.Excerpt lines, RunFacts run) {
+        boolean shareAClock =
+                !run.cluster().equals("attach")
+                        && timeline.struck().stream()
+                                .noneMatch(strike -> strike.kind().equals("clock"));
+        return hasLateLogs() && shareAClock ? LineTimes.byTimestamps(lines) : lines;
+    }
+
+    /// Named services that only call each other are better explained by those calls.
+    boolean hasReplicas() {
+        return !nodesOrLogged().isEmpty()
+                || (!isApplication()
+                        && (requestLanes == null
+                                || nodeNames.stream().allMatch(node -> node.matches("n\\d+"))));
+    }
+
+    /// Whether the times of log lines are only approximate, as on all real nodes.
+    boolean hasLateLogs() {
+        return facts != null && !facts.isInVirtualTime() && !facts.cluster().equals("sim");
+    }
+
+    /// Empty unless a replicated system is violated, and something is known about its nodes.
+    Optional<NodeReport> nodeReport() {
+        return Optional.ofNullable(nodeReport);
+    }
+
+    List<String> nodeNames() {
+        return nodeNames.isEmpty() ? nodes.stream().map(NodeStreams::node).toList() : nodeNames;
+    }
+
     private NavigableSet<Long> moments(Judgement judged) {
         NavigableSet<Long> times = new TreeSet<>();
         for (Finding finding : judged.violated()) {
             Evidence piece = Findings.evidence(finding).getFirst();
             times.add(visible(piece));
+            piece.nodeFacts().forEach(fact -> recorded(fact).ifPresent(times::add));
             piece.operations().forEach(index -> times.add(history.invokedNanos(index)));
         }
         damage.operations().forEach(operation -> times.add(operation.invokedNanos()));
@@ -390,20 +436,7 @@ public final class ReportedRun {
 
     /// The nodes' own records, or else what their logs say about applied entries and leaders.
     List<NodeStreams> nodesOrLogged() {
-        if (!nodes.isEmpty() || logs == null) {
-            return nodes;
-        }
-        List<NodeStreams> logged = new ArrayList<>();
-        for (String name : nodeNames) {
-            try {
-                logged.add(NodeStreams.readLogged(name, logs.directory().node(name)));
-            } catch (HistoryFormatException damaged) {
-                // The check of the record names it.
-            }
-        }
-        // Other services of a project have no such lines.
-        logged.removeIf(node -> node.applied().isEmpty() && node.events().isEmpty());
-        return logged;
+        return entries.nodes();
     }
 
     public Judgement judgement() {
@@ -438,7 +471,29 @@ public final class ReportedRun {
 
     /// When a node recorded a fact, on the clock of the history.
     Optional<Long> recorded(NodeFact fact) {
-        return facts().map(known -> fact.nanos()).map(nanos -> nanos - originNanos);
+        return facts().map(known -> fact.nanos())
+                .map(nanos -> lineTimes.printed(fact.node(), fact.line(), nanos - originNanos));
+    }
+
+    /// The same in words; empty if it is unknown.
+    String timeOf(NodeFact fact) {
+        return recorded(fact)
+                .map(nanos -> fact.line() == null ? Descriptions.at(nanos) : timeOfLine(nanos))
+                .orElse("");
+    }
+
+    String timeOfLine(long nanos) {
+        return hasLateLogs()
+                ? String.format(Locale.ROOT, "≈%.2f s", nanos / 1e9)
+                : Descriptions.at(nanos);
+    }
+
+    long recorded(Applied entry) {
+        return lineTimes.printed(entry.node(), entry.line(), entry.nanos() - originNanos);
+    }
+
+    long recorded(String node, NodeEvent event) {
+        return lineTimes.printed(node, event.line(), event.nanos() - originNanos);
     }
 
     /// Remarks on the record, and on the first violation if that was seen during the load.

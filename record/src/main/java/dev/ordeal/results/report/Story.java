@@ -5,7 +5,6 @@ import static dev.ordeal.results.report.Descriptions.what;
 
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.commit.Applied;
-import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
@@ -18,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Summarizes the [chosen violation][ChosenViolation] of a run in about a dozen lines, in the order of time: the strikes and their
@@ -115,9 +113,8 @@ public final class Story {
         events.forEach(event -> lines.add(line(event.atNanos, event.text)));
         if (!run.nodes().isEmpty()) {
             lines.add(line(violation.atNanos, "what each node believed:"));
-            for (int i = 0; i < run.nodes().size(); i++) {
-                lines.add(INDENT + belief(run.nodes().get(i), run.lives.get(i), violation.atNanos));
-            }
+            run.nodes()
+                    .forEach(node -> lines.add(INDENT + node.node() + ": " + belief(node.node())));
         }
         return lines.stream().map(Printable::line).toList();
     }
@@ -174,14 +171,9 @@ public final class Story {
 
     private List<Event> elections() {
         List<Event> elections = new ArrayList<>();
-        for (NodeStreams node : run.nodes()) {
-            for (NodeEvent event : node.events()) {
-                if (event instanceof NodeEvent.Role role && role.leads()) {
-                    String words = node.node() + " leads term " + role.term();
-                    elections.add(
-                            new Event(role.nanos() - run.originNanos, Weight.ELECTION, words));
-                }
-            }
+        for (NodeStates.Election election : new NodeStates(run).elections()) {
+            String words = election.node() + " leads term " + election.event().term();
+            elections.add(new Event(election.atNanos(), Weight.ELECTION, words));
         }
         return elections;
     }
@@ -225,43 +217,16 @@ public final class Story {
         tell(run.recorded(fact).orElse(otherwiseNanos), Weight.SHOWS_IT, words);
     }
 
-    private String belief(NodeStreams node, NodeTimelines life, long moment) {
-        Optional<NodeTimelines.Span> now =
-                life.spans().stream()
-                        .filter(span -> span.fromNanos() <= moment)
-                        .reduce((earlier, later) -> later);
-        String name = node.node() + ": ";
-        if (now.isEmpty() || now.get().role().equals(NodeTimelines.DOWN)) {
-            return name + NodeTimelines.DOWN;
+    private String belief(String node) {
+        NodeStates.State state = new NodeStates(run).at(node, violation.atNanos);
+        if (state.equals(NodeStates.State.DOWN)) {
+            return state.role();
         }
-        NodeTimelines.Span span = now.get();
-        String leader = "";
-        for (NodeEvent event : node.events()) {
-            if (event.nanos() - run.originNanos <= moment
-                    && event instanceof NodeEvent.Role role
-                    && role.incarnation() == span.incarnation()
-                    && role.term() == span.term()) {
-                boolean other = role.leader() != null && !role.leader().equals(node.node());
-                leader = other ? " of " + role.leader() : "";
-            }
-        }
-        // A machine that was replaced counts its starts from 1 again.
-        long started =
-                node.events().stream()
-                        .filter(NodeEvent.Started.class::isInstance)
-                        .mapToLong(NodeEvent::nanos)
-                        .filter(nanos -> nanos - run.originNanos <= moment)
-                        .max()
-                        .orElse(Long.MIN_VALUE);
-        String applied = ", knew of nothing that is committed";
-        for (Applied it : node.applied()) {
-            if (it.nanos() - run.originNanos <= moment
-                    && it.nanos() >= started
-                    && it.incarnation() == span.incarnation()) {
-                String position = it.index() + " (of term " + it.term() + ")";
-                applied = ", knew index " + position + " to be committed";
-            }
-        }
-        return "%s%s%s in term %s%s".formatted(name, span.role(), leader, span.term(), applied);
+        Applied applied = state.applied();
+        return state.role()
+                + (applied == null
+                        ? ", knew of nothing that is committed"
+                        : ", knew index %s (of term %s) to be committed"
+                                .formatted(applied.index(), applied.term()));
     }
 }

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -50,18 +51,20 @@ public final class TextReport {
 
     private final Function<Evidence, List<String>> writers;
     private final UnaryOperator<String> caller;
+    private final Function<NodeFact, String> timeOfFact;
 
     private TextReport(History history) {
-        this(history, piece -> List.of(), "process "::concat);
+        this.history = history;
+        writers = piece -> List.of();
+        caller = "process "::concat;
+        timeOfFact = fact -> "";
     }
 
-    private TextReport(
-            History history,
-            Function<Evidence, List<String>> writers,
-            UnaryOperator<String> caller) {
-        this.caller = caller;
-        this.history = history;
-        this.writers = writers;
+    private TextReport(ReportedRun run) {
+        history = run.history();
+        writers = run::otherWriters;
+        caller = run::caller;
+        timeOfFact = run::timeOf;
     }
 
     /// The whole text, with a line feed at its end.
@@ -78,7 +81,7 @@ public final class TextReport {
     static String of(ReportedRun run) {
         Judgement judgement = run.judgement();
         Verdict verdict = judgement.verdict();
-        TextReport report = new TextReport(run.history(), run::otherWriters, run::caller);
+        TextReport report = new TextReport(run);
         report.line(verdict.label().toUpperCase(Locale.ROOT) + ": " + FindingCard.sentence(run));
         run.cause()
                 .flatMap(any -> RowTable.of(run))
@@ -94,6 +97,11 @@ public final class TextReport {
                                 cause.claim().isEmpty() ? Cause.HEADING : "Tested cause",
                                 cause.lines().stream().map("  "::concat).toList()));
         report.evidence(judgement);
+        run.nodeReport()
+                .ifPresent(nodes -> {
+                    report.part(NodeReport.HEADING, nodes.stateLines());
+                    report.part(LogExcerpt.HEADING, nodes.excerpt().lines());
+                });
         run.logComparison()
                 .ifPresent(logs -> report.part(LogComparison.HEADING, logs.lines(MAX_FACTS)));
         run.telling().ifPresent(story -> report.part("What happened", story.course()));
@@ -131,9 +139,9 @@ public final class TextReport {
     /// A line for each operation, and then for each record of a node.
     static List<String> rows(ReportedRun run, List<Integer> operations, List<NodeFact> facts) {
         History history = run.history();
-        TextReport report = new TextReport(history, run::otherWriters, run::caller);
+        TextReport report = new TextReport(run);
         report.table("  ", operations.stream().map(history::operation).map(report::row).toList());
-        report.table("  ", facts.stream().map(TextReport::row).toList());
+        report.table("  ", report.rows(facts));
         return report.print().lines().toList();
     }
 
@@ -236,7 +244,7 @@ public final class TextReport {
             line(indent + piece.sentence());
         }
         String deeper = indent + "  ";
-        List<Integer> shown = Findings.shown(finding, piece, MAX_OPERATIONS);
+        List<Integer> shown = Findings.shown(history, finding, piece, MAX_OPERATIONS);
         table(
                 deeper,
                 shown.stream()
@@ -246,7 +254,7 @@ public final class TextReport {
                         .toList());
         more(deeper, piece.operations().size() - shown.size(), "operation", "");
         writers.apply(piece).forEach(writer -> line(deeper + Printable.line(writer)));
-        table(deeper, piece.nodeFacts().stream().limit(MAX_FACTS).map(TextReport::row).toList());
+        table(deeper, rows(PageData.first(piece.nodeFacts(), MAX_FACTS)));
         more(deeper, piece.nodeFacts().size() - MAX_FACTS, "record", "");
         if (!piece.unknownOutcomes().isEmpty()) {
             line(deeper + "The nodes' records of operations without a response:");
@@ -291,8 +299,18 @@ public final class TextReport {
                 "#" + o.index());
     }
 
-    private static List<String> row(NodeFact fact) {
+    private List<List<String>> rows(List<NodeFact> facts) {
+        return facts.stream()
+                .sorted(
+                        Comparator.comparingLong(
+                                fact -> Objects.requireNonNullElse(fact.nanos(), Long.MAX_VALUE)))
+                .map(this::row)
+                .toList();
+    }
+
+    private List<String> row(NodeFact fact) {
         return List.of(
+                timeOfFact.apply(fact),
                 fact.node() + (fact.incarnation() > 1 ? ", life " + fact.incarnation() : ""),
                 fact.index() > 0 ? "index " + fact.index() : "",
                 fact.term() > 0 ? "term " + fact.term() : "",

@@ -9,10 +9,13 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.reach.Goal;
+import dev.ordeal.checker.reach.StrikeImpact;
 import dev.ordeal.checker.reach.StrikeRecord;
 import dev.ordeal.results.record.LegacyText;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +23,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The faults, leaders and phases of a run over time, from the nemesis events of its history. Events of other tools are left out.
@@ -40,6 +45,8 @@ record Timeline(
     /// @param trigger the event for which it waited, such as `after "fsync wal"`; empty if it came at a time
     /// @param inForceNanos when it had certainly hit its nodes, which may have worked until then
     /// @param toNanos the end of the history if it was never lifted
+    /// @param targets the nodes at which it was aimed: of a partition, those that lost the most links. Empty if it concerns all
+    /// @param clock null unless it is a clock fault
     /// @param where in words: which links were cut, which nodes were killed
     /// @param effective the result of the probe; null if there was none
     /// @param evidence the text of the first probes
@@ -54,6 +61,8 @@ record Timeline(
             @JsonIgnore long inForceNanos,
             @JsonProperty("to") long toNanos,
             List<String> nodes,
+            @JsonIgnore Set<String> targets,
+            @JsonIgnore StrikeImpact.@Nullable ClockError clock,
             String where,
             @Nullable Boolean effective,
             List<String> evidence,
@@ -112,6 +121,9 @@ record Timeline(
         }
     }
 
+    /// From the crash of a node until it was ready again.
+    record Outage(long fromNanos, long toNanos) {}
+
     record Phase(String name, long fromNanos, long toNanos) {}
 
     /// @param leader null if none was seen
@@ -155,10 +167,18 @@ record Timeline(
         spans.removeIf(phase -> phase.name().equals(RunPhase.END.toString()));
         Map<Integer, StrikeRecord> records = new HashMap<>();
         StrikeRecord.allIn(history.nemesis()).forEach(it -> records.put(it.fault().id(), it));
+        boolean recordsAims = Goal.in(history).isPresent();
         List<Strike> struck = new ArrayList<>();
         strikes.forEach((fault, events) ->
                 struck.add(
-                        strike(LegacyText.completed(fault), events, records.get(fault.id()), end)));
+                        strike(
+                                asStruck(
+                                        LegacyText.completed(fault),
+                                        records.get(fault.id()),
+                                        recordsAims),
+                                events,
+                                records.get(fault.id()),
+                                end)));
         // A late strike may follow later ones.
         struck.sort(Comparator.comparingLong(Strike::fromNanos));
         return new Timeline(
@@ -172,6 +192,29 @@ record Timeline(
     /// The strikes that were not skipped.
     List<Strike> struck() {
         return strikes.stream().filter(strike -> strike.skipped() == null).toList();
+    }
+
+    /// The outages of a node in the order of time. A strike may take its nodes down one after the other.
+    List<Outage> outages(History history, String node) {
+        Set<Integer> fatal =
+                strikes.stream()
+                        .filter(Strike::takesDown)
+                        .map(Strike::id)
+                        .collect(Collectors.toSet());
+        List<Outage> outages = new ArrayList<>();
+        for (NemesisEvent event : history.nemesis()) {
+            if (event instanceof NemesisEvent.FaultInjected injected
+                    && fatal.contains(injected.fault().id())
+                    && injected.nodes().contains(node)) {
+                outages.add(new Outage(event.timeNanos(), endNanos));
+            } else if (event instanceof NemesisEvent.FaultLifted lifted
+                    && fatal.contains(lifted.fault().id())
+                    && lifted.nodes().contains(node)
+                    && !outages.isEmpty()) {
+                outages.add(new Outage(outages.removeLast().fromNanos, event.timeNanos()));
+            }
+        }
+        return outages;
     }
 
     /// The phase with load; the whole history if it has no phases.
@@ -257,10 +300,56 @@ record Timeline(
                 record == null ? from : record.inForceNanos(),
                 Math.max(from, to),
                 List.copyOf(nodes),
+                record == null ? Set.of() : targets(record),
+                record == null ? null : record.impact().clock(),
                 hit.isEmpty() ? impaired : hit,
                 effective,
                 PageData.first(evidence, MAX_PROBES),
                 skipped);
+    }
+
+    /// A fault of the leader may hit another node, if it waits for a moment or its plan fixes the node. Then it is named
+    /// like the variant that hits any one node.
+    ///
+    /// @param recordsAims false for earlier releases, which did not record whether a strike hit the leader
+    private static FaultRef asStruck(
+            FaultRef planned, @Nullable StrikeRecord record, boolean recordsAims) {
+        if (record == null
+                || record.hitLeader()
+                || (record.leader() == null && !recordsAims)
+                || !planned.variant().matches("leader(-.*)?")) {
+            return planned;
+        }
+        String variant =
+                planned.variant().equals("leader")
+                        ? "one"
+                        : planned.variant().replace("leader-", "");
+        return new FaultRef(
+                planned.id(),
+                planned.kind(),
+                planned.fault()
+                        .replace(
+                                planned.kind() + " " + planned.variant(),
+                                planned.kind() + " " + variant),
+                variant,
+                planned.trigger());
+    }
+
+    private static Set<String> targets(StrikeRecord record) {
+        if (record.fault().kind().equals("membership")) {
+            return Set.of();
+        }
+        if (record.links().isEmpty()) {
+            return Set.copyOf(record.nodes());
+        }
+        Map<String, Long> links =
+                record.links().stream()
+                        .flatMap(link -> Stream.of(link.from(), link.to()))
+                        .collect(Collectors.groupingBy(node -> node, Collectors.counting()));
+        long most = Collections.max(links.values());
+        return links.keySet().stream()
+                .filter(node -> links.getOrDefault(node, 0L) == most)
+                .collect(Collectors.toSet());
     }
 
     /// Describes a set of cut links.

@@ -34,7 +34,7 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
     private static final Pattern CLIENT = Pattern.compile("ordeal|program-\\d+");
 
     /// The record has a dot for each binary byte.
-    private static final Pattern BINARY = Pattern.compile("\\.{4,}");
+    static final Pattern BINARY = Pattern.compile("\\.{4,}");
 
     private static final int EVIDENCE_MESSAGES = 60;
     private static final int MAX_TEXT = 600;
@@ -302,7 +302,7 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
         return CLIENT.matcher(name).matches() ? CLIENTS : name;
     }
 
-    private static String trouble(RecordedMessage message) {
+    static String trouble(RecordedMessage message) {
         String trouble = MessageDiagram.trouble(message);
         Long arrived = message.arrivedNanos();
         return trouble.isEmpty() && arrived != null && arrived - message.sentNanos() > LATE_NANOS

@@ -145,7 +145,7 @@ const page = (() => {
     byId("raw")?.after(blocks.ifRawFiles("nodes/", byId("raw").content));
     if (!byId("evidence")) document.querySelector(".skip").remove();
     // The first screen belongs to the cause and the evidence.
-    if (byId("cause")) byId("evidence").after(byId("tiles"));
+    if (byId("cause")) (byId("node-lines") || byId("evidence")).after(byId("tiles"));
     const notes = run.notes.map((note) => el("p", { class: byId("cause") ? "hint" : "notice" }, note));
     (document.querySelector("#requests .body") || document.querySelector("#cause .body") || byId("tiles")).after(...notes);
   })();

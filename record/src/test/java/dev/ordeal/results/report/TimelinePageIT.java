@@ -153,4 +153,18 @@ final class TimelinePageIT {
                         " of 100,000 messages, those furthest",
                         " of 1,000 log lines");
     }
+
+    @Test
+    void aSystemWithOnlyLogsGetsItsStatesLinesAndClocks(@TempDir Path folder) throws Exception {
+        LoggedRun run = new LoggedRun(folder).withStaleRead().withFastClock();
+        run.log(250, "n1", MARKUP);
+        run.report("virtual", "linearizable register");
+        BrowserTab tab = Objects.requireNonNull(started);
+        tab.open(run.directory.report(), 1400);
+        assertThat(tab.texts("#cause .states td"))
+                .containsSubsequence("n2 during #2", "not logged as leader, applied index 1");
+        assertThat(tab.texts(".excerpt code")).containsSubsequence("leads in term 1", MARKUP);
+        assertThat(tab.texts("#clocks text")).contains("n2", "+50.0 ms");
+        assertThat(tab.texts(".notice")).isEmpty();
+    }
 }

@@ -184,7 +184,8 @@ public final class Retest {
                         false,
                         TriageNotes.NONE.whyNotBranched(),
                         expected == null ? null : expected.id(),
-                        expected == null ? null : expected.check())
+                        expected == null ? null : expected.check(),
+                        /* shrunk= */ false)
                 .write(directory);
         Optional<Try> run = Optional.empty();
         try {

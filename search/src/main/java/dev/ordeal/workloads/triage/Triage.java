@@ -176,8 +176,9 @@ public final class Triage {
         Optional<TestedCause> cause = testCause(shrunk);
         TriageNotes notes =
                 new TriageNotes(
-                        shrunk.end() == Shrunk.End.MINIMAL,
-                        moment.isPresent() ? "" : whyNotExplained(shrunk));
+                                shrunk.end() == Shrunk.End.MINIMAL,
+                                moment.isPresent() ? "" : whyNotExplained(shrunk))
+                        .ofShrunkPlan();
         return confirm(
                         shrunk.scenario(),
                         bug,
@@ -388,6 +389,7 @@ public final class Triage {
                     new TriageNotes(
                                     shrunk.end() == Shrunk.End.MINIMAL,
                                     TriageNotes.NONE.whyNotBranched())
+                            .ofShrunkPlan()
                             .write(run);
                     cause.ifPresent(tested -> tested.write(run));
                 });
@@ -395,7 +397,8 @@ public final class Triage {
 
     /// Only records a shrunk plan; empty if that run does not show the bug.
     public Optional<Confirmed> confirm(Violation shrunk) {
-        return confirm(shrunk.plan(), shrunk.bug(), "shrunk-", run -> {});
+        return confirm(
+                shrunk.plan(), shrunk.bug(), "shrunk-", TriageNotes.NONE.ofShrunkPlan()::write);
     }
 
     private Optional<Confirmed> confirm(

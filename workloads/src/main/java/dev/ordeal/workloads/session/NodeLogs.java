@@ -20,8 +20,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Adds to evidence the [lines of the nodes' logs that are about it][RelevantLogLines]. Simulated nodes log their messages, and show which
 /// came last. It changes no verdict.
@@ -29,6 +33,7 @@ import java.util.function.Predicate;
 /// @param originNanos the beginning of the run, on the clock of the logs' times
 record NodeLogs(RunDirectory directory, long originNanos, History history) {
     private static final int LINES = 3;
+    private static final Pattern SECONDS = Pattern.compile("(\\d+\\.\\d+) s ");
 
     /// Of each simulated node, so many lines around the violation are read.
     private static final int LINES_READ = 100;
@@ -143,15 +148,23 @@ record NodeLogs(RunDirectory directory, long originNanos, History history) {
                                                 && line.atNanos() >= nanos - RECENT_NANOS)
                                 .filter(line -> isWanted.test(line.text()))
                                 .toList();
-        return nodes.stream()
-                .flatMap(node ->
-                        recent.reversed().stream()
-                                .filter(line -> line.node().equals(node))
-                                .limit(most)
-                                .toList()
-                                .reversed()
-                                .stream())
+        Set<RecordedLogs.Line> chosen =
+                nodes.stream()
+                        .flatMap(node ->
+                                recent.reversed().stream()
+                                        .filter(line -> line.node().equals(node))
+                                        .limit(most))
+                        .collect(Collectors.toSet());
+        return recent.stream()
+                .filter(chosen::contains)
+                .sorted(Comparator.comparingDouble(NodeLogs::statedSeconds))
                 .map(line -> NodeFact.logLine(line.node(), line.text()))
                 .toList();
+    }
+
+    /// An observer adds what it remembers at the end of the log, each line with its original time.
+    private static double statedSeconds(RecordedLogs.Line line) {
+        Matcher time = SECONDS.matcher(line.text());
+        return time.lookingAt() ? Double.parseDouble(time.group(1)) : line.atNanos() / 1e9;
     }
 }

@@ -26,8 +26,10 @@
       if (one.operationsLeftOut) block.append(el("p", { class: "hint" }, "and " + plural(one.operationsLeftOut, "operation") + " more, all in verdict.json"));
       if (one.writers.length) block.append(el("h4", {}, "Who wrote what they read"), el("ul", { class: "reasons" }, one.writers.map((w) => el("li", {}, w))));
       const logged = one.facts.filter((f) => f.incarnation < 0);
-      if (logged.length < one.facts.length) block.append(nodeFacts({ facts: one.facts.filter((f) => f.incarnation >= 0) }));
-      if (logged.length) block.append(el("h4", {}, "What the nodes wrote to their logs"), table(null, ["Node", "Line"], logged.map((f) => [f.node, el("code", {}, f.what)]), ["time"]));
+      if (logged.length < one.facts.length) block.append(nodeFacts({ facts: one.facts.map((f, i) => ({ ...f, time: one.factTimes[i] })).filter((f) => f.incarnation >= 0) }));
+      // Beside operations, these lines only explain, which the next section does with more of them.
+      const hasExcerpt = first && one.core.length && document.getElementById("node-lines");
+      if (logged.length && !hasExcerpt) block.append(el("h4", {}, "What the nodes wrote to their logs"), table(null, ["Node", "Line"], logged.map((f) => [f.node, el("code", {}, f.what)]), ["time"]));
       if (one.factsLeftOut) block.append(el("p", { class: "hint" }, "and " + plural(one.factsLeftOut, "record") + " more, all in verdict.json"));
       if (one.unknownOutcomes.length) block.append(el("h4", {}, "The nodes' records of operations without a response"), el("ul", { class: "reasons" }, one.unknownOutcomes.map((f) => el("li", {}, f))));
       if (one.order) block.append(longestOrder(one));
@@ -85,8 +87,8 @@
   }
 
   function nodeFacts(one) {
-    return el("div", {}, el("h4", {}, "What the nodes recorded"), table(null, ["Node", "Life", "Log index", "Term", "What"],
-      one.facts.map((f) => [f.node, String(f.incarnation), f.index > 0 ? count(f.index) : "–", f.term > 0 ? String(f.term) : "–", f.what])));
+    return el("div", {}, el("h4", {}, "What the nodes recorded"), table(null, ["Time", "Node", "Life", "Log index", "Term", "What"],
+      one.facts.map((f) => [f.time || "–", f.node, String(f.incarnation), f.index > 0 ? count(f.index) : "–", f.term > 0 ? String(f.term) : "–", f.line ? el("code", {}, f.line) : f.what])));
   }
 
   function picture(one) {

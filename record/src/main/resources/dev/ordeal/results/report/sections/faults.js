@@ -13,7 +13,7 @@
     run.strikes.length ? [(s) => s.append(svg("rect", { x: 1, y: 1, width: 24, height: 10, rx: 2, fill: color("partition"), "fill-opacity": 0.22, stroke: color("partition") })), "fault that took effect (✓)"] : null,
     run.strikes.some((s) => s.effective !== true) ? [(s) => s.append(svg("rect", { x: 1, y: 1, width: 24, height: 10, rx: 2, fill: "none", stroke: color("partition"), "stroke-dasharray": "3 2" })), "fault without proven effect"] : null,
     ...(data.nodes.length ? roleSamples : [])]);
-  if (!data.nodes.length) body.append(el("p", { class: "hint" }, "This record has no node streams, so the roles of the nodes are unknown."));
+  if (!data.nodes.length && !data.leaders.length) body.append(el("p", { class: "hint" }, "This record does not say which node led."));
   const bare = !data.nodes.length && !run.strikes.length && !data.phases.length && !data.leaders.length;
   stage.hidden = bare;
   if (!run.strikes.length) body.append(el("p", { class: "hint" }, "No fault was struck in this run."));

@@ -1,7 +1,7 @@
 (body, { table, isChosen }, { el }) => {
-  const cell = (row) => ({ entry, term, client }) => el("td", { class: row.differs && term ? "differs" : null },
+  const cell = (row) => ({ entry, term, client }) => el("td", { class: row.differs && entry !== "–" ? "differs" : null },
     el("code", {}, entry), el("div", { class: "hint" }, [term, client].filter(Boolean).join("; ")));
-  const hasGaps = table.rows.some((row) => row.cells.some(({ term }) => !term));
+  const hasGaps = table.rows.some((row) => row.cells.some(({ entry }) => entry === "–"));
   body.append(el("div", { class: "scroll" }, el("table", { class: "compare" },
     el("caption", {}, table.caption, hasGaps ? " A dash means that the node recorded nothing for that index." : null),
     el("thead", {}, el("tr", {}, ["Index", ...table.heads].map((head) => el("th", { scope: "col" }, head)))),

@@ -68,7 +68,7 @@
       row.to ? svg("path", { d: `M${x(row.node)} 10H${x(row.to)}m${tip} -4l${-tip} 4l${tip} 4` }) : null);
   }
   const line = (row) => el("div", { class: "row " + row.kind + (row.trouble ? " trouble" : "") + (row.evidence ? " evidence" : "") + (row.isContext ? " context" : "") },
-    el("span", { class: "when" }, at(row.at, page.unit[1] === 1 ? 0 : 4)), hasLanes ? lanes(row) : null,
+    el("span", { class: "when" }, row.kind === "log" && page.run.lateLogs ? "≈" + at(row.at, 2) : at(row.at, page.unit[1] === 1 ? 0 : 4)), hasLanes ? lanes(row) : null,
     el("span", { class: "who" }, row.to ? row.node + " → " + row.to : [row.node, ["log", "disk", "fault"].includes(row.kind) && row.kind].filter(Boolean).join(" ")),
     el("span", { class: "text" }, (row.trouble ? `[${row.trouble}] ` : "") + (row.text || "")));
   function append(found, from) {

@@ -1,0 +1,39 @@
+package dev.ordeal.results.report;
+
+import dev.ordeal.checker.reach.StrikeImpact;
+import java.util.ArrayList;
+import java.util.List;
+
+/// How far one fault moved the clock of one node, for the plot. Repeated small jumps are drawn as a slope.
+///
+/// @param firstNanos the offset when the fault began; negative if the clock was behind
+/// @param lastNanos the offset when it ended
+record ClockOffset(
+        String node,
+        long fromNanos,
+        long toNanos,
+        long firstNanos,
+        long lastNanos,
+        String sentence) {
+    static List<ClockOffset> allOf(Timeline timeline) {
+        List<ClockOffset> offsets = new ArrayList<>();
+        for (Timeline.Strike strike : timeline.struck()) {
+            StrikeImpact.ClockError clock = strike.clock();
+            if (clock == null || Boolean.FALSE.equals(strike.effective())) {
+                continue;
+            }
+            boolean jumpsOnce = strike.variant().contains("far-");
+            for (String node : strike.nodes()) {
+                offsets.add(
+                        new ClockOffset(
+                                node,
+                                strike.inForceNanos(),
+                                strike.toNanos(),
+                                jumpsOnce ? clock.offsetNanos() : 0,
+                                clock.offsetNanos(),
+                                clock.sentence()));
+            }
+        }
+        return offsets;
+    }
+}

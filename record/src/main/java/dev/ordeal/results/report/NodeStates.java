@@ -1,0 +1,193 @@
+package dev.ordeal.results.report;
+
+import dev.ordeal.checker.commit.Applied;
+import dev.ordeal.checker.commit.NodeEvent;
+import dev.ordeal.checker.commit.NodeStreams;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Reconstructs the role, term and applied index of a node at any time. Its own records are complete. A log may not
+/// mention that a leader stepped down, and Ordeal asks for the leader only now and then, so the words name their source.
+record NodeStates(ReportedRun run) {
+    /// @param role with the term and the leader, in words; empty if nothing is known
+    /// @param leader the node that it takes for the leader, possibly itself; null if that is unknown
+    /// @param applied its last entry since it started
+    record State(String role, @Nullable String leader, @Nullable Applied applied) {
+        static final State DOWN = new State(NodeTimelines.DOWN, null, null);
+
+        String inWords() {
+            return applied == null
+                    ? role
+                    : role + (role.isEmpty() ? "" : ", ") + "applied index " + applied.index();
+        }
+
+        /// Describes the change to a later state, if there is one.
+        String until(State later) {
+            if (inWords().isEmpty() || inWords().equals(later.inWords())) {
+                return later.inWords();
+            }
+            if (role.equals(later.role) && applied != null && later.applied != null) {
+                return inWords() + ", then " + later.applied.index();
+            }
+            return later.inWords().isEmpty() ? inWords() : inWords() + "; then " + later.inWords();
+        }
+    }
+
+    /// A node became leader.
+    record Election(String node, long atNanos, NodeEvent.Role event) {}
+
+    /// In the order of time.
+    List<Election> elections() {
+        List<Election> elections = new ArrayList<>();
+        for (NodeStreams node : run.nodesOrLogged()) {
+            for (NodeEvent event : node.events()) {
+                if (event instanceof NodeEvent.Role role && role.leads()) {
+                    elections.add(new Election(node.node(), run.recorded(node.node(), role), role));
+                }
+            }
+        }
+        elections.sort(Comparator.comparingLong(Election::atNanos));
+        return elections;
+    }
+
+    /// The leader in which a node believes, or else the latest one of the cluster.
+    Optional<String> leaderFor(String node, long nanos) {
+        return Optional.ofNullable(at(node, nanos).leader)
+                .or(() ->
+                        last(elections().stream().filter(election -> election.atNanos <= nanos))
+                                .map(Election::node))
+                .or(() -> seenLeader(nanos));
+    }
+
+    State at(String node, long nanos) {
+        NodeStreams streams =
+                run.nodesOrLogged().stream()
+                        .filter(candidate -> candidate.node().equals(node))
+                        .findFirst()
+                        .orElseGet(() -> new NodeStreams(node, List.of(), List.of(), List.of()));
+        List<NodeEvent> events =
+                streams.events().stream()
+                        .filter(event ->
+                                event.currentTerm() >= 0 && run.recorded(node, event) <= nanos)
+                        .toList();
+        Optional<Applied> applied =
+                streams.applied().reversed().stream()
+                        .filter(entry -> run.recorded(entry) <= nanos)
+                        .findFirst();
+        return run.nodes().isEmpty()
+                ? logged(node, nanos, events, applied.orElse(null))
+                : recorded(node, nanos, events, applied.orElse(null));
+    }
+
+    private State recorded(
+            String node, long nanos, List<NodeEvent> events, @Nullable Applied applied) {
+        NodeTimelines.Span span =
+                last(run.lives.stream()
+                                .filter(life -> life.node().equals(node))
+                                .flatMap(life -> life.spans().stream())
+                                .filter(candidate -> candidate.fromNanos() <= nanos))
+                        .orElse(null);
+        if (span == null || span.role().equals(NodeTimelines.DOWN)) {
+            return State.DOWN;
+        }
+        // A machine that was replaced counts its starts from 1 again.
+        long startedNanos =
+                last(events.stream().filter(NodeEvent.Started.class::isInstance))
+                        .map(NodeEvent::nanos)
+                        .orElse(Long.MIN_VALUE);
+        String leader =
+                lastRole(events)
+                        .filter(role -> role.nanos() >= startedNanos && role.term() == span.term())
+                        .map(role -> role.leads() ? node : role.leader())
+                        .orElse(null);
+        boolean isOfThisLife =
+                applied != null
+                        && applied.nanos() >= startedNanos
+                        && applied.incarnation() == span.incarnation();
+        return new State(
+                span.role()
+                        + (leader == null || leader.equals(node) ? "" : " of " + leader)
+                        + " in term "
+                        + span.term(),
+                leader,
+                isOfThisLife ? applied : null);
+    }
+
+    private State logged(
+            String node, long nanos, List<NodeEvent> earlier, @Nullable Applied lastApplied) {
+        Optional<Timeline.Outage> outage =
+                last(
+                        run.timeline.outages(run.history(), node).stream()
+                                .filter(candidate -> candidate.fromNanos() <= nanos));
+        long crashNanos = outage.map(Timeline.Outage::fromNanos).orElse(Long.MIN_VALUE);
+        int life =
+                Math.max(
+                        earlier.isEmpty() ? 0 : earlier.getLast().incarnation(),
+                        lastApplied == null ? 0 : lastApplied.incarnation());
+        List<NodeEvent> events =
+                earlier.stream()
+                        .filter(event ->
+                                event.incarnation() == life
+                                        && run.recorded(node, event) > crashNanos)
+                        .toList();
+        Applied applied =
+                lastApplied != null
+                                && lastApplied.incarnation() == life
+                                && run.recorded(lastApplied) > crashNanos
+                        ? lastApplied
+                        : null;
+        if (events.isEmpty()
+                && applied == null
+                && outage.filter(down -> nanos < down.toNanos()).isPresent()) {
+            return new State("down or starting", null, null);
+        }
+
+        long term =
+                events.stream()
+                        .mapToLong(NodeEvent::currentTerm)
+                        .reduce(applied == null ? 0 : applied.term(), Math::max);
+        NodeEvent.Role role = lastRole(events).orElse(null);
+        if (role != null && role.term() == term) {
+            return new State(
+                    "last logged as " + role.role() + " in term " + term,
+                    role.leads() ? node : role.leader(),
+                    applied);
+        }
+        List<String> parts = new ArrayList<>();
+        if (role != null) {
+            parts.add("former " + role.role() + " of term " + role.term());
+        } else if (!elections().isEmpty()) {
+            parts.add("not logged as leader");
+        } else {
+            seenLeader(nanos)
+                    .ifPresent(leader ->
+                            parts.add(
+                                    leader.equals(node)
+                                            ? "last seen as leader"
+                                            : "not seen as leader (" + leader + " was)"));
+        }
+        if (term > 0) {
+            parts.add("reached term " + term);
+        }
+        outage.ifPresent(down -> parts.add("restarted after " + Descriptions.at(down.fromNanos())));
+        return new State(String.join(", ", parts), null, applied);
+    }
+
+    private Optional<String> seenLeader(long nanos) {
+        return last(run.timeline.leaders().stream().filter(seen -> seen.atNanos() <= nanos))
+                .map(Timeline.Leader::leader);
+    }
+
+    private static Optional<NodeEvent.Role> lastRole(List<NodeEvent> events) {
+        return last(events.stream().filter(NodeEvent.Role.class::isInstance))
+                .map(NodeEvent.Role.class::cast);
+    }
+
+    private static <T> Optional<T> last(Stream<T> elements) {
+        return elements.reduce((earlier, later) -> later);
+    }
+}

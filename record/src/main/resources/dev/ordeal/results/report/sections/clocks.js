@@ -1,0 +1,31 @@
+(body, offsets, { svg, color, widthOf, at, span, withTip, fresh, redraws, scale, violations, axis, timePanel }) => {
+  const ROW = 56, TOP = 18;
+  const stage = timePanel(body, [[null, "what each fault added: ahead above the line, behind below it; repeated jumps are drawn as a slope"]]);
+  const nodes = [...new Set(offsets.map((offset) => offset.node))].sort();
+  const greatest = Math.max(1, ...offsets.map((offset) => Math.abs(offset.lastNanos)));
+  redraws.push(() => {
+    const width = stage.clientWidth || 1000, x = scale(width), bottom = TOP + nodes.length * ROW, clipId = fresh("clip");
+    const plot = svg("g", { "clip-path": "url(#" + clipId + ")" });
+    const picture = svg("svg", { width, height: bottom + 22, role: "img", "aria-label": "Clock offsets over time; the text report has the figures" },
+      svg("defs", {}, svg("clipPath", { id: clipId }, svg("rect", { x: x.left, y: 0, width: x.right - x.left, height: bottom }))), plot);
+    nodes.forEach((node, row) => {
+      const zero = TOP + (row + 0.5) * ROW, y = (nanos) => zero - nanos / greatest * (ROW / 2 - 2);
+      picture.append(svg("text", { x: x.left - 10, y: zero + 4, "text-anchor": "end", "font-size": 12.5, "font-weight": 650 }, node));
+      plot.append(svg("line", { x1: x.left, x2: x.right, y1: zero, y2: zero, stroke: color("line") }));
+      let labelEnd = -Infinity;
+      for (const offset of offsets.filter((each) => each.node === node)) {
+        const left = x(offset.fromNanos), right = x(offset.toNanos), isBehind = offset.lastNanos < 0;
+        const label = (isBehind ? "−" : "+") + span(Math.abs(offset.lastNanos));
+        const shape = svg("g", {}, svg("path", { d: `M${left},${zero} V${y(offset.firstNanos)} L${right},${y(offset.lastNanos)} V${zero}`, fill: color("other"), "fill-opacity": 0.25, stroke: color("other"), "stroke-width": 1.5 }));
+        if (right - widthOf(label, 11.5) > labelEnd) {
+          shape.append(svg("text", { class: "small", x: right, y: zero + (isBehind ? -4 : 13), "text-anchor": "end" }, label));
+          labelEnd = right + 6;
+        }
+        plot.append(withTip(shape, [node + ": " + offset.sentence, at(offset.fromNanos) + " to " + at(offset.toNanos)]));
+      }
+    });
+    violations(plot, x, bottom);
+    axis(picture, x, bottom);
+    stage.replaceChildren(picture);
+  });
+}
