@@ -29,6 +29,11 @@ public record RecordedMessage(
         Objects.requireNonNull(text);
     }
 
+    /// [Long#MAX_VALUE] if it never arrived.
+    public long arrivalOrNever() {
+        return Objects.requireNonNullElse(arrivedNanos, Long.MAX_VALUE);
+    }
+
     RecordedMessage masked() {
         return new RecordedMessage(
                 sentNanos,

@@ -48,7 +48,6 @@ final class ExcerptChoice {
     private static final int BACKGROUND = 7;
 
     private static final Pattern NUMBER = Pattern.compile("\\d[\\w.:-]*");
-    private static final Pattern WORD = Pattern.compile("[a-z]{4}|[A-Z]{4}");
 
     private final ReportedRun run;
     private final ChosenViolation violation;
@@ -286,7 +285,13 @@ final class ExcerptChoice {
 
     /// Adds the lines with the value of a write, and the first message on each link that carried it.
     private void addWrite(Operation write, int rank) {
-        long untilNanos = Math.min(violation.atNanos, run.endOf(write)) + RECENT_NANOS;
+        boolean isDecisive = isAboutEntries() || write.returnedNanos() == decisiveNanos;
+        // A diverged entry may have travelled much later. Otherwise, late messages only repeat the
+        // value.
+        long untilNanos =
+                violation.evidence().operations().isEmpty()
+                        ? violation.atNanos
+                        : Math.min(violation.atNanos, run.endOf(write)) + RECENT_NANOS;
         lines.stream()
                 .filter(line ->
                         line.atNanos >= write.invokedNanos()
@@ -301,12 +306,11 @@ final class ExcerptChoice {
         messages.stream()
                 .filter(message ->
                         message.sentNanos() >= write.invokedNanos()
-                                && message.sentNanos()
-                                        <= (isAboutEntries() ? violation.atNanos : untilNanos))
+                                && message.sentNanos() <= untilNanos)
                 .filter(MessageChoice.names(write))
                 .map(ExcerptChoice::item)
                 .filter(atMost(1, Item::source))
-                .forEach(message -> add(message, isAboutEntries() ? rank - 1 : rank + 1));
+                .forEach(message -> add(message, isDecisive ? PROOF + 1 : rank + 1));
     }
 
     /// Adds how the leaders of the evidence's terms were elected, and the first ones during the evidence.
@@ -333,18 +337,19 @@ final class ExcerptChoice {
                                 RELATED));
     }
 
-    /// Adds the last messages that a node received, unless they are purely binary.
+    /// Adds the last messages that a node received, unless they are binary: the record has dots for their numbers.
     private void addMessagesBefore(NodeMoment moment, int rank) {
         List<Item> received =
                 messages.stream()
                         .filter(message ->
                                 message.to().equals(moment.node())
-                                        && arrival(message) <= moment.toNanos()
-                                        && arrival(message) >= moment.toNanos() - RECENT_NANOS)
-                        .filter(message ->
-                                WORD.matcher(message.text()).find()
-                                        || !TimelineRows.BINARY.matcher(message.text()).find())
-                        .sorted(Comparator.comparingLong(ExcerptChoice::arrival).reversed())
+                                        && message.arrivalOrNever() <= moment.toNanos()
+                                        && message.arrivalOrNever()
+                                                >= moment.toNanos() - RECENT_NANOS)
+                        .filter(message -> !message.text().contains(".."))
+                        .sorted(
+                                Comparator.comparingLong(RecordedMessage::arrivalOrNever)
+                                        .reversed())
                         .map(ExcerptChoice::item)
                         .filter(atMost(2, this::shape))
                         .limit(MESSAGES_BEFORE)
@@ -352,10 +357,6 @@ final class ExcerptChoice {
         for (int age = 0; age < received.size(); age++) {
             add(received.get(age), rank + age);
         }
-    }
-
-    private static long arrival(RecordedMessage message) {
-        return Objects.requireNonNullElse(message.arrivedNanos(), Long.MAX_VALUE);
     }
 
     private List<Item> marks() {

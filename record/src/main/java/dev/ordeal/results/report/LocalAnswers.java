@@ -6,18 +6,20 @@ import static dev.ordeal.results.report.Descriptions.span;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.record.RecordedLogs;
+import dev.ordeal.results.record.RecordedMessage;
 import dev.ordeal.results.record.RelevantLogLines;
 import dev.ordeal.results.record.RunFacts;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 
 /// Finds operations that a node of a cluster answered without hearing from any other node.
 record LocalAnswers(ReportedRun run) {
     private static final int MAX_QUOTE = 120;
+    private static final Pattern REDIRECT = Pattern.compile("(HTTP/1\\.[01] )?30[12378] ");
 
     /// False also if the record cannot tell.
     boolean isLocal(Operation operation) {
@@ -29,25 +31,46 @@ record LocalAnswers(ReportedRun run) {
                 && wasAnsweredByItsNode(operation);
     }
 
-    /// A client may follow a redirect, or choose its server itself.
+    /// The node that the client called or, after a redirect, the one whose response reached the clients last.
+    private String answerer(Operation operation) {
+        List<String> nodes = run.messages().nodes();
+        List<RecordedMessage> responses =
+                run.messages().all().stream()
+                        .filter(message ->
+                                message.sentNanos() >= operation.invokedNanos()
+                                        && message.arrivalOrNever() <= operation.returnedNanos()
+                                        && nodes.contains(message.from())
+                                        && !nodes.contains(message.to()))
+                        .sorted(Comparator.comparingLong(RecordedMessage::arrivalOrNever))
+                        .toList();
+        boolean isRedirected =
+                responses.stream()
+                        .anyMatch(message ->
+                                message.from().equals(operation.node())
+                                        && REDIRECT.matcher(message.text()).lookingAt());
+        return isRedirected ? responses.getLast().from() : String.valueOf(operation.node());
+    }
+
+    /// A client may choose its server itself.
     private boolean wasAnsweredByItsNode(Operation operation) {
         List<String> nodes = run.messages().nodes();
+        String answerer = answerer(operation);
         return run.messages().all().stream()
                 .anyMatch(message ->
-                        message.from().equals(operation.node())
+                        message.from().equals(answerer)
                                 && !nodes.contains(message.to())
                                 && message.sentNanos() >= operation.invokedNanos()
                                 && message.sentNanos() <= operation.returnedNanos());
     }
 
-    /// When a message of another node last reached the operation's node, up to its response.
+    /// When a message of another node last reached the node that answered, up to its response.
     OptionalLong lastHeard(Operation operation) {
+        String answerer = answerer(operation);
         return run.messages().all().stream()
                 .filter(message ->
-                        message.to().equals(operation.node())
+                        message.to().equals(answerer)
                                 && run.messages().nodes().contains(message.from()))
-                .mapToLong(message ->
-                        Objects.requireNonNullElse(message.arrivedNanos(), Long.MAX_VALUE))
+                .mapToLong(RecordedMessage::arrivalOrNever)
                 .filter(nanos -> nanos <= operation.returnedNanos())
                 .max();
     }
@@ -61,7 +84,7 @@ record LocalAnswers(ReportedRun run) {
                 .map(operation ->
                         "%s answered %s on its own: no message from another node had reached it for %s.%s"
                                 .formatted(
-                                        operation.node(),
+                                        answerer(operation),
                                         named(operation),
                                         span(
                                                 operation.returnedNanos()
@@ -77,7 +100,7 @@ record LocalAnswers(ReportedRun run) {
                                 .filter(line -> line.atNanos() <= operation.returnedNanos())
                                 .toList());
         return roles.stream()
-                .filter(line -> line.node().equals(operation.node()))
+                .filter(line -> line.node().equals(answerer(operation)))
                 .findFirst()
                 .map(own -> {
                     String newer =

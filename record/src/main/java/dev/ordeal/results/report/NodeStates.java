@@ -7,12 +7,17 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reconstructs the role, term and applied index of a node at any time. Its own records are complete. A log may not
 /// mention that a leader stepped down, and Ordeal asks for the leader only now and then, so the words name their source.
 record NodeStates(ReportedRun run) {
+    private static final Pattern STEPS_DOWN =
+            Pattern.compile(
+                    "(?i)\\b((entering|became|becomes?|becoming) (a )?follower|step(s|ped|ping) down|lost leadership)\\b");
+
     /// @param role with the term and the leader, in words; empty if nothing is known
     /// @param leader the node that it takes for the leader, possibly itself; null if that is unknown
     /// @param applied its last entry since it started
@@ -151,7 +156,7 @@ record NodeStates(ReportedRun run) {
                         .mapToLong(NodeEvent::currentTerm)
                         .reduce(applied == null ? 0 : applied.term(), Math::max);
         NodeEvent.Role role = lastRole(events).orElse(null);
-        if (role != null && role.term() == term) {
+        if (role != null && role.term() == term && !hasSteppedDown(node, role, nanos)) {
             return new State(
                     "last logged as " + role.role() + " in term " + term,
                     role.leads() ? node : role.leader(),
@@ -175,6 +180,18 @@ record NodeStates(ReportedRun run) {
         }
         outage.ifPresent(down -> parts.add("restarted after " + Descriptions.at(down.fromNanos())));
         return new State(String.join(", ", parts), null, applied);
+    }
+
+    /// Most descriptions have a pattern only for becoming leader, but libraries log the opposite in much the same words.
+    private boolean hasSteppedDown(String node, NodeEvent.Role role, long untilNanos) {
+        long electedNanos = run.recorded(node, role);
+        return role.leads()
+                && run.logLines().lines().stream()
+                        .anyMatch(line ->
+                                line.atNanos() > electedNanos
+                                        && line.atNanos() <= untilNanos
+                                        && line.node().equals(node)
+                                        && STEPS_DOWN.matcher(line.text()).find());
     }
 
     private Optional<String> seenLeader(long nanos) {

@@ -162,4 +162,24 @@ final class NodeReportTest {
                 .contains("joins with")
                 .doesNotContain("horse", "</script><b>");
     }
+
+    @Test
+    void afterARedirectTheNodeThatAnsweredIsNamed() throws IOException {
+        run.withStaleRead().message(50, "n1", "n2", "beat");
+        run.message(51, "n1", "n3", "beat");
+        run.message(301, "n2", "ordeal", "HTTP/1.1 307 Temporary Redirect");
+        run.message(304, "n3", "ordeal", "HTTP/1.1 200 OK");
+        assertThat(run.report("virtual", REGISTER).brief())
+                .contains("n3 answered #2 (read k → 7) on its own");
+    }
+
+    @Test
+    void aLeaderThatLoggedItsStepDownIsAFormerOne() throws IOException {
+        run.leads(10, "n2", 1);
+        run.log(150, "n2", "raft: entering follower state");
+        run.operation(100, "n1", "write", 7);
+        run.operation(200, "n1", "write", 8);
+        run.operation(300, "n2", "read", 7);
+        assertShows(REGISTER, "n2 during #2: former leader of term 1");
+    }
 }
