@@ -56,7 +56,14 @@ public final class LoggedWrites {
                 : null;
     }
 
-    public @Nullable String idOfEntry(Applied entry) {
+    /// The id by key and value alone. An entry that replaced another one has an index that was logged before.
+    public @Nullable String idAtAnyIndex(Applied entry) {
+        String value = text(entry.value());
+        int operation = operationByValue.getOrDefault(value, SEVERAL);
+        return operation != SEVERAL && mayHaveKeyOf(entry, operation) ? value : null;
+    }
+
+    @Nullable String idOfEntry(Applied entry) {
         String value = text(entry.value());
         int operation = operationByValue.getOrDefault(value, SEVERAL);
         return operation != SEVERAL

@@ -5,6 +5,7 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Rule;
+import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.diagnosis.Diagnosis;
 import dev.ordeal.checker.history.Operation;
@@ -46,7 +47,9 @@ final class ChosenViolation {
         nodeFacts = evidence.nodeFacts();
         named = new NamedInSentence(run.history(), evidence);
         operationsOfEntries =
-                operations.isEmpty() ? run.entries.operationsOf(nodeFacts) : List.of();
+                operations.isEmpty() || Divergence.RULES.contains(evidence.rule())
+                        ? run.entries.operationsOf(nodeFacts)
+                        : List.of();
         hasMoment = !operations.isEmpty() || !nodeFacts.isEmpty() || evidence.atNanos() != null;
         writers = new Writers(run.history(), judgement.violated());
     }

@@ -1,6 +1,7 @@
 package dev.ordeal.results.report;
 
 import dev.ordeal.checker.commit.Applied;
+import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
@@ -289,7 +290,7 @@ final class ExcerptChoice {
         // A diverged entry may have travelled much later. Otherwise, late messages only repeat the
         // value.
         long untilNanos =
-                violation.evidence().operations().isEmpty()
+                Divergence.RULES.contains(violation.evidence().rule())
                         ? violation.atNanos
                         : Math.min(violation.atNanos, run.endOf(write)) + RECENT_NANOS;
         lines.stream()

@@ -106,6 +106,6 @@ record LogEntries(History history, List<NodeStreams> nodes, @Nullable LoggedWrit
     }
 
     private @Nullable String idOf(Applied record) {
-        return logged == null ? record.command() : logged.idOfEntry(record);
+        return logged == null ? record.command() : logged.idAtAnyIndex(record);
     }
 }
