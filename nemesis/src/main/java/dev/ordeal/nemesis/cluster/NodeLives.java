@@ -186,6 +186,10 @@ final class NodeLives {
         inElectionStorm.remove(node);
         refusing.remove(node);
         watch.of(node).starting();
+        // An attached node runs already at its first start, and may lead.
+        if (wasStarted(node)) {
+            watch.leader.noteStart(node);
+        }
         host.start(node);
         containers.started(node, byPolicy);
         watch.of(node).started();

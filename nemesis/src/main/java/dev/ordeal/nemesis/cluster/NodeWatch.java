@@ -275,7 +275,6 @@ final class NodeWatch implements AutoCloseable {
             life.clear();
             remarks.clear();
             excuses.remove(NOT_BEGUN);
-            leader.noteStart(node);
             asserted.readAndDelete();
             facts.countStart();
         }
