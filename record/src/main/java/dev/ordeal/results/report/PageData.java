@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The data of the page as one JSON text: the run, which all sections use, and the data of each section. Its size is bounded: for a
@@ -37,6 +38,10 @@ final class PageData {
     private static final int MAX_PACKED = 200_000;
 
     private static final int MAX_UNKNOWN = 4_000;
+
+    /// Few enough that their bars do not cover the shades.
+    private static final int SAMPLE_OF_UNKNOWN = 200;
+
     private static final int MAX_AROUND_EVIDENCE = 12_000;
     private static final int MAX_EVIDENCE = 20;
     private static final int MAX_EVIDENCE_OPERATIONS = 200;
@@ -269,14 +274,19 @@ final class PageData {
         int each = Math.max(5, MAX_AROUND_EVIDENCE / divisor / Math.max(1, core.size()) / 2);
         core.forEach(
                 i -> chosen.set(Math.max(0, i - each), Math.min(history.size(), i + each + 1)));
-        int unknown = 0;
-        for (int i = 0; i < history.size() && unknown < MAX_UNKNOWN / divisor; i++) {
-            if (history.outcome(i) == Outcome.UNKNOWN) {
-                chosen.set(i);
-                unknown++;
-            }
-        }
+        unknownOperations(history, MAX_UNKNOWN / divisor).forEach(chosen::set);
         return chosen;
+    }
+
+    /// All of them up to the limit. Beyond it, a sample of the whole run, so that its beginning does not look like an outage.
+    static IntStream unknownOperations(History history, int limit) {
+        int[] unknown =
+                IntStream.range(0, history.size())
+                        .filter(i -> history.outcome(i) == Outcome.UNKNOWN)
+                        .toArray();
+        int count = unknown.length <= limit ? unknown.length : Math.min(limit, SAMPLE_OF_UNKNOWN);
+        return IntStream.range(0, count)
+                .map(i -> unknown[(int) ((long) i * unknown.length / count)]);
     }
 
     /// The number of operations that began in each lane and time step.

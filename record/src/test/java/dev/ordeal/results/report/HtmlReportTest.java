@@ -8,6 +8,7 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryBuilder;
+import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.RunDirectory;
@@ -129,6 +130,19 @@ final class HtmlReportTest {
         assertThat(page(SampleRun.Shape.small()).html())
                 .contains("Permission is hereby granted, free of charge")
                 .contains("Leon Sorokin");
+    }
+
+    @Test
+    void tooManyUnknownOutcomesAreSampledOverTheWholeRun() {
+        HistoryInMemory log = new HistoryInMemory();
+        for (int i = 0; i < 100; i++) {
+            log.invoke(2L * i, i, "read", "k", new Result.Unknown(), "n1", null, 0);
+            log.info(2L * i + 1, i, "read", "k", "timed out");
+        }
+        History history = log.history();
+
+        assertThat(PageData.unknownOperations(history, 100)).hasSize(100);
+        assertThat(PageData.unknownOperations(history, 4)).containsExactly(0, 25, 50, 75);
     }
 
     @Test

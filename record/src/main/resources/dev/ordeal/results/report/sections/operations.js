@@ -16,13 +16,13 @@
   const hint = el("p", { class: "hint" });
   let wanted = -1;
   if (run.keys.length > 1) {
-    const choice = el("select", { "aria-label": "Key to show" }, el("option", { value: -1 }, "all " + run.keys.length + " keys"), run.keys.map((k, i) => el("option", { value: i }, "key " + clip(k, 40))));
+    const choice = el("select", { "aria-label": "Key to show" }, el("option", { value: -1 }, run.density ? "all keys" : "all " + run.keys.length + " keys"), run.keys.map((k, i) => el("option", { value: i }, "key " + clip(k, 40))));
     choice.addEventListener("change", () => { wanted = Number(choice.value); drawView(); });
     body.parentElement.querySelector(".legend").append(choice);
   }
   body.append(hint);
   if (run.density) {
-    hint.textContent = "This history has " + plural(run.totals.operations, "operation") + "; the page holds " + count(operations.length) + " of them as bars (first those near the evidence and those without a response) and the rest as shades. history.jsonl has all of them.";
+    hint.textContent = "This history has " + plural(run.totals.operations, "operation") + "; the page holds " + count(operations.length) + " of them as bars (those near the evidence, and all or a sample of those without a response) and the rest as shades. history.jsonl has all of them.";
   }
   const canvas = el("canvas", { role: "img", "aria-label": "Operations of each client over time; the text report has counts and latencies" });
   stage.append(canvas);
