@@ -78,7 +78,7 @@ final class NodeChecks {
                                         && !overlap.nodes.contains(name))
                         .toList();
         return partial(
-                withWriteCounts(finding, facts),
+                withTornLines(withWriteCounts(finding, facts), run, facts),
                 leftOut,
                 "no entry of %s was compared with that of another node: check the pattern of applied");
     }
@@ -106,6 +106,22 @@ final class NodeChecks {
                 nodesByIndex.values().stream().filter(names -> names.size() > 1).toList();
         return new Overlap(
                 shared.size(), shared.stream().flatMap(Set::stream).collect(Collectors.toSet()));
+    }
+
+    private static Finding withTornLines(Finding finding, RunRecord run, ClusterFacts facts) {
+        int torn = entryCount(run.logged()) - entryCount(facts.nodes());
+        String warning =
+                "commit left out %s that other nodes logged differently, because the log line looked torn"
+                        .formatted(torn == 1 ? "1 entry" : torn + " entries");
+        return torn == 0
+                ? finding
+                : finding.withWarnings(
+                        Stream.concat(finding.details().warnings().stream(), Stream.of(warning))
+                                .toList());
+    }
+
+    private static int entryCount(List<NodeStreams> nodes) {
+        return nodes.stream().mapToInt(node -> node.applied().size()).sum();
     }
 
     /// Says how much of the clients' work an incomplete log has shown.

@@ -35,7 +35,7 @@ public final class ClusterFacts {
     ///
     /// @param originNanos the clock of the facts at time 0 of the history
     public static ClusterFacts logged(History history, List<NodeStreams> nodes, long originNanos) {
-        return new ClusterFacts(history, nodes, false, originNanos);
+        return new ClusterFacts(history, TornLines.removedFrom(nodes), false, originNanos);
     }
 
     History history() {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -64,12 +65,11 @@ public final class LoggedWrites {
     }
 
     @Nullable String idOfEntry(Applied entry) {
-        String value = text(entry.value());
-        int operation = operationByValue.getOrDefault(value, SEVERAL);
-        return operation != SEVERAL
-                        && mayHaveKeyOf(entry, operation)
-                        && entry.index() > indexBefore(operation)
-                ? value
+        String id = idAtAnyIndex(entry);
+        return id != null
+                        && entry.index()
+                                > indexBefore(Objects.requireNonNull(operationByValue.get(id)))
+                ? id
                 : null;
     }
 

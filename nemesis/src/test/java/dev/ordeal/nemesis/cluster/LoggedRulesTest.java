@@ -63,6 +63,29 @@ final class LoggedRulesTest {
                 .containsPattern("^" + verdict);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    k=12              | valid: .*looked torn
+                    k=                | valid: .*looked torn
+                    k=12sent to n2    | valid: .*looked torn
+                    k=123sent to n2   | valid: .*left out 1 entry
+                    k=124             | violated
+                    j=12              | violated
+                    =                 | violated
+                    """)
+    void aTornLineIsNoDivergence(String entry, String verdict) throws IOException {
+        LoggedRun run = new LoggedRun(folder, Rule.APPLIED_ONCE);
+        for (String node : LoggedRun.NODES) {
+            run.log(node, "applies 1: k=12");
+            run.log(node, "applies 2: " + (node.equals("n1") ? entry : "k=123"));
+        }
+
+        assertThat(LoggedRun.judge("commit", run.end())).containsPattern("^" + verdict);
+    }
+
     @Test
     void describedOperationsAreIdentifiedByTheirValue() throws IOException {
         LoggedRun run = new LoggedRun(folder, Rule.APPLIED);
@@ -106,6 +129,7 @@ final class LoggedRulesTest {
                     votes for 2 in 3, pause, wait, restart, starts in 3 with 0     | violated: a node forgot its vote
                     is follower in 3, wait, restart, is candidate in 1             | violated: a node went back
                     is follower in 3, is follower in 2                             | violated: a node went back
+                    is follower in 12, is follower in 1                            | valid
                     votes for n2 in 3, restart, starts in 2 with n1, votes in 3    | valid
                     votes for n2 in 3, disk, restart, starts in 3 with none        | valid
                     votes for n2 in 3, wait, file, restart, starts in 0 with none  | valid

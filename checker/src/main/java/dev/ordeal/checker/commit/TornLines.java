@@ -1,0 +1,104 @@
+package dev.ordeal.checker.commit;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Removes the facts of log lines that were cut short, or that ran into other output. Such a line may still match its
+/// pattern, so only the other lines show that it is damaged.
+final class TornLines {
+    private final Map<Long, List<Applied.Entry>> entriesByIndex;
+    private final NavigableSet<Long> terms;
+
+    private TornLines(List<NodeStreams> nodes) {
+        entriesByIndex =
+                nodes.stream()
+                        .flatMap(node -> node.applied().stream())
+                        .map(Applied::entry)
+                        .collect(Collectors.groupingBy(Applied.Entry::index));
+        terms =
+                nodes.stream()
+                        .flatMap(node -> node.events().stream())
+                        .map(NodeEvent::currentTerm)
+                        .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    static List<NodeStreams> removedFrom(List<NodeStreams> nodes) {
+        TornLines lines = new TornLines(nodes);
+        return nodes.stream()
+                .map(node ->
+                        new NodeStreams(
+                                node.node(),
+                                node.applied().stream()
+                                        .filter(applied -> !lines.isTorn(applied))
+                                        .toList(),
+                                lines.wholeEvents(node),
+                                node.notes(),
+                                node.damages()))
+                .toList();
+    }
+
+    private boolean isTorn(Applied applied) {
+        Applied.Entry entry = applied.entry();
+        return applied.line() != null
+                && entriesByIndex.getOrDefault(entry.index(), List.of()).stream()
+                        .filter(other ->
+                                !other.equals(entry)
+                                        && other.term() == entry.term()
+                                        && Objects.equals(other.key(), entry.key()))
+                        .anyMatch(other ->
+                                runsOn(entry, other)
+                                        || (!runsOn(other, entry) && isCutShort(applied, other)));
+    }
+
+    private static boolean isCutShort(Applied applied, Applied.Entry whole) {
+        Applied.Entry entry = applied.entry();
+        String line = String.valueOf(applied.line()).strip();
+        // Without a key, an empty text may be that of a leader's no-op.
+        return (entry.key() != null || !"".equals(entry.value()))
+                && !"".equals(entry.op())
+                && (endsWithin(line, entry.value(), whole.value())
+                        || endsWithin(line, entry.op(), whole.op())
+                        || endsWithin(line, entry.digest(), whole.digest()));
+    }
+
+    private static boolean endsWithin(String line, @Nullable Object part, @Nullable Object whole) {
+        return part != null
+                && whole != null
+                && !part.equals(whole)
+                && whole.toString().startsWith(part.toString())
+                && line.endsWith(part.toString());
+    }
+
+    /// Whether several words stand in the place of a value that is one word, and begin like it.
+    private static boolean runsOn(Applied.Entry entry, Applied.Entry whole) {
+        return entry.value() instanceof String text
+                && whole.value() instanceof String value
+                && !value.contains(" ")
+                && text.strip().contains(" ")
+                && text.regionMatches(0, value, 0, 1);
+    }
+
+    /// A term that falls while the node runs may be the first digits of a later one.
+    private List<NodeEvent> wholeEvents(NodeStreams node) {
+        Map<Integer, Long> highestByLife = new HashMap<>();
+        List<NodeEvent> whole = new ArrayList<>();
+        for (NodeEvent event : node.events()) {
+            long term = event.currentTerm();
+            long highest = highestByLife.merge(event.incarnation(), term, Math::max);
+            String line = String.valueOf(event.line()).strip();
+            if (term == highest
+                    || terms.tailSet(highest).stream()
+                            .noneMatch(later -> endsWithin(line, term, later))) {
+                whole.add(event);
+            }
+        }
+        return whole;
+    }
+}
