@@ -22,6 +22,9 @@ import java.util.random.RandomGenerator;
 ///
 /// Few strikes are left, so the first ones come in rounds that have each kind of fault once. The first round is always kept: in a
 /// short run, its gaps shrink instead.
+///
+/// The time for a restart is the estimate of the system, not a measurement, because a seed must give the same plan on
+/// every machine.
 final class RealTimeSpacing {
     private static final long MILLI = 1_000_000L;
 

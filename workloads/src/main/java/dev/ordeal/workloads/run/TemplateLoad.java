@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs the commands of a [Timeline] as operations of the clients. Unlike other operations, none is ever repeated for lack of an answer.
 /// Each `advance` method is called until it returns true.
+///
+/// The commands are chosen at run time, because plans are made before images are unpacked, and an entry point may add
+/// more. So a plan has only their arrival times.
 final class TemplateLoad {
     private final TestTemplates templates;
     private final Clients clients;
