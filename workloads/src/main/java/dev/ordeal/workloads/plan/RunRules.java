@@ -4,7 +4,6 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.virtual.world.World;
-import dev.ordeal.workloads.workload.KeyLifetime;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -210,7 +209,7 @@ public record RunRules(
                 level);
     }
 
-    /// The same rules with keys that retire, if reads may lag in such a run: see [KeyLifetime#withLaggingReads].
+    /// The same rules with keys that retire, if reads may lag in such a run.
     public RunRules retiringKeysIfReadsLag(RunSpec spec) {
         return spec.staleReadsCheck(claim).isPresent() && spec.userChecks().isEmpty()
                 ? retiringKeys()
