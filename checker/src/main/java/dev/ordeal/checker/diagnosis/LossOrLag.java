@@ -5,8 +5,10 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.lag.FinalRound;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
@@ -31,7 +33,8 @@ record LossOrLag(History history) {
         }
         long lastNanos = reads.getLast().invokedNanos();
         boolean allLackIt =
-                lastNanos >= rounds.first() || (reads.size() > 1 && coverAllNodes(reads));
+                lastNanos >= rounds.first()
+                        || (reads.size() > 1 && coverAllNodes(reads) && !hasLaggingRead());
         return allLackIt
                 && (lastNanos - newer.returnedNanos() >= SETTLED_NANOS
                         || hasFaultBetween(newer.invokedNanos(), lastNanos));
@@ -50,6 +53,51 @@ record LossOrLag(History history) {
                 .mapToObj(history::node)
                 .filter(Objects::nonNull)
                 .allMatch(nodes::contains);
+    }
+
+    /// Whether some read has missed an acknowledged write that was read later. In such a store, all nodes may lag at
+    /// once, for example after a restart, and only the final reads show what is gone.
+    private boolean hasLaggingRead() {
+        return IntStream.range(0, history.size())
+                .filter(i -> history.outcome(i) == Outcome.OK)
+                .mapToObj(history::operation)
+                .filter(operation -> operation.key() != null)
+                .collect(Collectors.groupingBy(Operation::key))
+                .values()
+                .stream()
+                .anyMatch(LossOrLag::hasLaggingRead);
+    }
+
+    /// @param operations the successful ones of a key, in the order of their calls
+    private static boolean hasLaggingRead(List<Operation> operations) {
+        Map<Object, Operation> writes = new HashMap<>();
+        Operation previous = null;
+        for (Operation operation : operations) {
+            if (operation.f().equals("write")) {
+                writes.put(Core.orAbsent(operation.argument()), operation);
+            } else if (operation.f().equals("read")) {
+                Operation write = Core.seen(operation).map(writes::get).orElse(null);
+                if (write != null
+                        && previous != null
+                        && previous.returnedNanos() < operation.invokedNanos()
+                        && hasMissed(previous, write, writes)) {
+                    return true;
+                }
+                previous = operation;
+            }
+        }
+        return false;
+    }
+
+    /// @param writes those of the same key, by their values
+    private static boolean hasMissed(
+            Operation read, Operation write, Map<Object, Operation> writes) {
+        Object value = Core.seen(read).orElse(null);
+        Operation source = writes.get(value);
+        return write.returnedNanos() < read.invokedNanos()
+                && (source == null
+                        ? Core.orAbsent(null).equals(value)
+                        : source.returnedNanos() < write.invokedNanos());
     }
 
     private boolean hasFaultBetween(long fromNanos, long toNanos) {
