@@ -35,8 +35,10 @@ record NodeStates(ReportedRun run) {
             if (inWords().isEmpty() || inWords().equals(later.inWords())) {
                 return later.inWords();
             }
-            if (role.equals(later.role) && applied != null && later.applied != null) {
-                return inWords() + ", then " + later.applied.index();
+            if (role.equals(later.role) && later.applied != null) {
+                return inWords()
+                        + (applied == null ? ", then applied index " : ", then ")
+                        + later.applied.index();
             }
             return later.inWords().isEmpty() ? inWords() : inWords() + "; then " + later.inWords();
         }
