@@ -62,6 +62,9 @@ public record SerialCheck(
     /// In the argument of an operation with `at: end`, that it is one of the requests of its episode, and not one of the reads.
     public static final String AS_REQUEST = "as-request";
 
+    /// In the argument of a request, that it only gives the key a past for the requests after it, and does not count towards a limit.
+    public static final String AS_PAST = "as-past";
+
     /// The field of an anomaly in which a race has only caused a server error. No read can have this name.
     public static final String SERVER_ERRORS = "server errors";
 

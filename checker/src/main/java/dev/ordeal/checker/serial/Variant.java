@@ -36,7 +36,9 @@ public enum Variant {
         if (!one.isSameRequest(other)) {
             return NONE;
         }
-        if (requests.subList(0, requests.size() - 2).stream().anyMatch(one::isSameRequest)) {
+        if (requests.subList(0, requests.size() - 2).stream()
+                .filter(earlier -> SerialCheck.mark(earlier.argument, SerialCheck.AS_PAST) == 0)
+                .anyMatch(one::isSameRequest)) {
             return AT_THE_LIMIT;
         }
         if (one.user() != other.user()) {

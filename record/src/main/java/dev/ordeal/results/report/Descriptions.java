@@ -121,7 +121,8 @@ public final class Descriptions {
             return argument;
         }
         Map<Object, Object> own = new LinkedHashMap<>(fields);
-        List.of(SerialCheck.ONLY_STEP, SerialCheck.FLOW, SerialCheck.AS_USER).forEach(own::remove);
+        List.of(SerialCheck.ONLY_STEP, SerialCheck.FLOW, SerialCheck.AS_USER, SerialCheck.AS_PAST)
+                .forEach(own::remove);
         return own.isEmpty() && !fields.isEmpty() ? null : own;
     }
 

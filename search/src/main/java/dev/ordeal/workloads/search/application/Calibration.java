@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -78,7 +79,9 @@ public record Calibration(
     /// @param onlyReads whether none of its calls could write, so that a fault there is less likely to matter
     public record Cause(Site site, String operation, boolean onlyReads) implements Serializable {}
 
-    static Calibration of(Outcome survey, Services services, List<Step> steps) {
+    /// @param isMeasured whether an operation that begins at this time counts
+    static Calibration of(
+            Outcome survey, Services services, List<Step> steps, LongPredicate isMeasured) {
         Map<Site, List<Step>> sites =
                 steps.stream()
                         .collect(
@@ -89,7 +92,9 @@ public record Calibration(
         long healNanos = Features.phaseNanos(history, RunPhase.HEAL);
         NavigableMap<Long, Operation> load = new TreeMap<>();
         for (Operation operation : history.operations()) {
-            if (operation.invokedNanos() >= loadNanos && operation.invokedNanos() < healNanos) {
+            if (operation.invokedNanos() >= loadNanos
+                    && operation.invokedNanos() < healNanos
+                    && isMeasured.test(operation.invokedNanos())) {
                 load.put(operation.invokedNanos(), operation);
             }
         }

@@ -3,11 +3,14 @@ package dev.ordeal.workloads.search.application;
 import static dev.ordeal.workloads.search.strategy.Window.SECOND;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.reach.Reach;
+import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
@@ -27,8 +30,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -44,6 +49,7 @@ import org.jspecify.annotations.Nullable;
 /// @param episodes null in the journals of earlier releases
 /// @param serial null unless the try had serial episodes
 /// @param counted the texts of the faults of which a strike counted; null in earlier releases
+/// @param writes the decoded ones, if the search has the serial check
 public record Measurements(
         long activeNanos,
         long longestFaultNanos,
@@ -56,7 +62,9 @@ public record Measurements(
         @Nullable Profile profile,
         @Nullable EpisodeResults episodes,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialLesson serial,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> counted)
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> counted,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                List<Step.Name> writes)
         implements Serializable {
     private static final List<String> RESTARTS = List.of("kill", "power", "stop");
 
@@ -69,15 +77,20 @@ public record Measurements(
         boolean isApplication = plan.isApplicationTry() && outcome.cut() == null;
         List<EpisodeRecord> episodes = EpisodeRecord.allIn(history);
         LongPredicate isUnderLoad = underLoad(plan, history, episodes);
+        LongPredicate isOfWholeOperations = wholeOperations(plan, episodes);
+        RunTrace run =
+                RunTrace.ofApplication(
+                        plan.isApplicationTry() || !episodes.isEmpty()
+                                ? outcome.trace().events()
+                                : List.of(),
+                        services);
+        List<Step> all = isApplication ? run.between(0, Long.MAX_VALUE).steps() : List.of();
         List<Step> steps =
-                isApplication
-                        ? RunTrace.ofApplication(outcome.trace().events(), services)
-                                .between(0, Long.MAX_VALUE)
-                                .steps()
-                                .stream()
-                                .filter(step -> isUnderLoad.test(step.nanos()))
-                                .toList()
-                        : List.of();
+                all.stream()
+                        .filter(step ->
+                                isOfWholeOperations.test(step.nanos())
+                                        && isUnderLoad.test(step.nanos()))
+                        .toList();
         return new Measurements(
                 active(history),
                 longestFault(history),
@@ -100,13 +113,62 @@ public record Measurements(
                         .distinct()
                         .toList(),
                 isApplication && (plan.strikes().isEmpty() || LongHistories.isBeginningOf(plan))
-                        ? Calibration.of(outcome, services, beforeFaults(steps, history))
+                        ? Calibration.of(
+                                outcome,
+                                services,
+                                beforeFaults(steps, history),
+                                isOfWholeOperations)
                         : null,
                 isApplication ? null : StartCost.of(plan, outcome).orElse(null),
-                ProfileReader.read(plan, outcome, episodes).orElse(null),
+                ProfileReader.read(plan, outcome, episodes, run).orElse(null),
                 EpisodeResults.of(history, episodes),
-                plan.hasSerialEpisodes() ? SerialLesson.of(plan, outcome, episodes) : null,
-                outcome.record().reach().map(reach -> counted(plan, outcome, reach)).orElse(null));
+                plan.hasSerialEpisodes()
+                        ? SerialLesson.of(plan, outcome, episodes, () -> run)
+                        : null,
+                outcome.record().reach().map(reach -> counted(plan, outcome, reach)).orElse(null),
+                plan.spec().finalChecks().serial() == null
+                        ? List.of()
+                        : writes(all, isUnderLoad, history));
+    }
+
+    /// The period in which a try sends whole operations. Serial episodes send single steps, and also read rows and stubs.
+    private static LongPredicate wholeOperations(Scenario plan, List<EpisodeRecord> episodes) {
+        if (!plan.hasSerialEpisodes()) {
+            return nanos -> true;
+        }
+        List<EpisodeRecord> whole =
+                episodes.stream()
+                        .filter(episode -> Purpose.ofLabel(episode.purpose()).isEmpty())
+                        .toList();
+        return nanos ->
+                !whole.isEmpty()
+                        && nanos >= whole.getFirst().beginNanos()
+                        && nanos < whole.getLast().endNanos();
+    }
+
+    /// The writes under load. Those of the first start, such as a migration, do not count after a restart.
+    private static List<Step.Name> writes(
+            List<Step> steps, LongPredicate isUnderLoad, History history) {
+        long startedNanos = history.size() == 0 ? 0 : history.invokedNanos(0);
+        long restartNanos =
+                history.nemesis(NemesisEvent.FaultInjected.class)
+                        .filter(struck ->
+                                RESTARTS.contains(struck.fault().kind())
+                                        || struck.fault().kind().equals("fail"))
+                        .mapToLong(NemesisEvent::timeNanos)
+                        .min()
+                        .orElse(Long.MAX_VALUE);
+        Set<Step.Name> ofStart =
+                steps.stream()
+                        .takeWhile(step -> step.nanos() < startedNanos)
+                        .map(Step::name)
+                        .collect(Collectors.toSet());
+        return steps.stream()
+                .filter(step -> step.isDecodedWrite() && isUnderLoad.test(step.nanos()))
+                .filter(step -> step.nanos() < restartNanos || !ofStart.contains(step.name()))
+                .map(Step::name)
+                .distinct()
+                .toList();
     }
 
     /// The search aims the faults of an application at services. Such a strike also counts for the fault without an aim.
@@ -170,7 +232,8 @@ public record Measurements(
                 profile,
                 episodes,
                 serial,
-                counted);
+                counted,
+                writes);
     }
 
     private static long active(History history) {

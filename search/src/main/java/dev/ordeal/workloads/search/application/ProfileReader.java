@@ -4,18 +4,19 @@ import static dev.ordeal.checker.history.Outcome.OK;
 import static dev.ordeal.workloads.search.strategy.Window.MILLI;
 
 import dev.ordeal.checker.EpisodeRecord;
-import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.virtual.world.Event;
 import dev.ordeal.virtual.world.ProgramTimers;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.trace.RequestTrace;
 import dev.ordeal.workloads.search.trace.Role;
 import dev.ordeal.workloads.search.trace.RunTrace;
 import dev.ordeal.workloads.search.trace.Step;
+import dev.ordeal.workloads.search.trace.SurveyTraces;
 import dev.ordeal.workloads.workload.DescribedWorkload;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -45,16 +46,19 @@ final class ProfileReader {
     private final Services services;
     private final List<String> kinds;
 
-    private final Set<Site> polls;
+    private final SurveyTraces traces;
 
     private final List<Request> requests = new ArrayList<>();
 
-    /// The events of all episodes, without those that open a key.
+    /// The events of the episodes with whole operations, without those that open a key.
     private final List<Step> underLoad = new ArrayList<>();
+
+    /// How many operations the serial episodes of the same try have sent.
+    private int serialOperations;
 
     /// One request of the survey.
     ///
-    /// @param trace without the polls after its answer
+    /// @param trace without the polls
     record Request(
             String purpose, String kind, boolean isOk, RequestTrace trace, List<Step> withPolls) {
 
@@ -82,49 +86,56 @@ final class ProfileReader {
     }
 
     /// Empty unless the plan is a survey, and has run to its end.
-    static Optional<Profile> read(Scenario survey, Outcome outcome, List<EpisodeRecord> episodes) {
-        boolean isWhole =
-                outcome.cut() == null
-                        && !episodes.isEmpty()
-                        && episodes.getLast().purpose().equals(Survey.IDLE)
-                        && episodes.getLast().ending() == EpisodeRecord.Ending.COMPLETED;
-        return isWhole
-                ? Optional.of(new ProfileReader(survey, outcome, episodes).profile())
-                : Optional.empty();
+    static Optional<Profile> read(
+            Scenario survey, Outcome outcome, List<EpisodeRecord> episodes, RunTrace run) {
+        return episodes.stream()
+                .filter(episode -> episode.purpose().equals(Survey.IDLE))
+                .filter(idle ->
+                        outcome.cut() == null && idle.ending() == EpisodeRecord.Ending.COMPLETED)
+                .findFirst()
+                .map(idle -> new SurveyTraces(survey.plan().episodes(), List.of(idle), run))
+                .map(traces -> new ProfileReader(survey, outcome, episodes, traces).profile());
     }
 
-    private ProfileReader(Scenario survey, Outcome outcome, List<EpisodeRecord> episodes) {
+    private ProfileReader(
+            Scenario survey, Outcome outcome, List<EpisodeRecord> episodes, SurveyTraces traces) {
         this.outcome = outcome;
+        this.traces = traces;
         services = survey.spec().services();
         kinds = Survey.kinds((DescribedWorkload) survey.spec().workload());
-        RunTrace run = RunTrace.ofApplication(outcome.trace().events(), services);
-        EpisodeRecord idle = episodes.getLast();
-        polls =
-                run.between(idle.beginNanos(), idle.endNanos()).steps().stream()
-                        .map(Site::of)
-                        .collect(Collectors.toSet());
-        History history = outcome.history();
         for (EpisodeRecord episode : episodes) {
-            List<Operation> sent = episode.requests(history);
-            RequestTrace caused =
-                    sent.isEmpty()
-                            ? run.between(episode.requestsNanos(), episode.endNanos())
-                            : run.ofRequest(
-                                    sent.getFirst().invokedNanos(),
-                                    sent.getFirst().returnedNanos(),
-                                    episode.endNanos());
-            underLoad.addAll(caused.steps());
-            if (sent.size() == 1) {
-                requests.add(
-                        new Request(
-                                episode.purpose(),
-                                sent.getFirst().f(),
-                                sent.getFirst().outcome() == OK,
-                                caused.keeping(step ->
-                                        !caused.isLate(step) || !polls.contains(Site.of(step))),
-                                caused.steps()));
+            Episode planned = survey.plan().episodes().get(episode.number());
+            if (Purpose.ofLabel(episode.purpose()).isEmpty()) {
+                underLoad.addAll(traces.withPolls(episode).steps());
+                addRequest(episode.purpose(), episode);
+                continue;
+            }
+            serialOperations += planned.requests().size();
+            Episode.Request traced = planned.first();
+            if (traced != null
+                    && planned.before().stream()
+                            .noneMatch(earlier -> planned.key().equals(earlier.operation().key()))
+                    && kinds.contains(traced.operation().f())
+                    && Survey.isWholeInReferences(survey.spec(), traced.operation().f())) {
+                addRequest(Survey.ALONE, episode);
             }
         }
+    }
+
+    /// A reference may pause for longer than the first pass waits for an event, so its later steps are left out.
+    private void addRequest(String purpose, EpisodeRecord episode) {
+        RequestTrace trace = traces.of(episode);
+        episode.requests(outcome.history()).stream()
+                .findFirst()
+                .ifPresent(sent ->
+                        requests.add(
+                                new Request(
+                                        purpose,
+                                        sent.f(),
+                                        sent.outcome() == OK,
+                                        trace.keeping(step ->
+                                                trace.lateNanos(step) <= Survey.PAUSE_NANOS),
+                                        traces.withPolls(episode).steps())));
     }
 
     private List<Request> requests(String purpose) {
@@ -152,7 +163,7 @@ final class ProfileReader {
         Map<String, List<String>> callers = callers(points);
         points.addAll(otherPoints(points));
         Map<String, List<Site>> backgroundWork = new TreeMap<>();
-        kinds.forEach(kind -> backgroundWork.put(kind, backgroundWork(kind, callers.keySet())));
+        kinds.forEach(kind -> backgroundWork.put(kind, backgroundWork(kind)));
         return new Profile(
                 points, takesFreshKeys, backgroundWork, lateNanos, callers, peers(), costs());
     }
@@ -299,7 +310,7 @@ final class ProfileReader {
             boolean isLateWork =
                     first.isCall()
                             && all.size() > 1
-                            && !polls.contains(site)
+                            && !traces.isPoll(first)
                             && requests.stream()
                                     .flatMap(request ->
                                             request.steps().stream()
@@ -354,15 +365,12 @@ final class ProfileReader {
         return callers;
     }
 
-    private List<Site> backgroundWork(String kind, Set<String> onTheWay) {
+    private List<Site> backgroundWork(String kind) {
         List<Request> done = requests.stream().filter(isOkOf(kind)).toList();
         Map<String, Site> lastByService = new TreeMap<>();
         if (done.size() > 1) {
             done.getLast().steps().stream()
-                    .filter(step ->
-                            step.isCall()
-                                    && !onTheWay.contains(step.service())
-                                    && !polls.contains(Site.of(step)))
+                    .filter(done.getLast().trace::isOfWorker)
                     .filter(step ->
                             done.stream().allMatch(request -> request.count(Site.of(step)) > 0))
                     .forEach(step -> lastByService.put(step.service(), Site.of(step)));
@@ -401,7 +409,7 @@ final class ProfileReader {
                         / seconds;
         long perOperation =
                 Math.max(calls.inLoad() / 10, calls.inLoad() - idle * seconds)
-                        / Math.max(1, requests.size());
+                        / Math.max(1, requests.size() + serialOperations);
         return new Profile.Costs(
                 calls.inStart(), calls.inStart() / services.nodes().size(), perOperation, idle);
     }

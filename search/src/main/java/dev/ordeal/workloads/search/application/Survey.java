@@ -12,7 +12,8 @@ import dev.ordeal.workloads.workload.DescribedWorkload;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The episodes without faults from which a [Profile] is made. Each has one request, and a pause in which its late work shows.
+/// The episodes of the survey that send whole operations, without faults. Each has one request, and a pause in which its late work shows.
+/// They are all of the survey unless the serial check is on, which adds its references to the same try.
 public final class Survey {
     /// All kinds in the order of the description, twice, on a key of the run.
     static final String KNOWN_KEY = "survey of a known key";
@@ -26,18 +27,19 @@ public final class Survey {
     static final String NEW_CLIENT = "survey of a log-in";
     static final String IDLE = "survey of idle time";
 
-    private static final String LATE_WORK = "survey of late work";
+    static final long PAUSE_NANOS = 2_000 * MILLI;
 
-    private static final long PAUSE_NANOS = 2_000 * MILLI;
-    private static final long IDLE_NANOS = 11_000 * MILLI;
+    /// Late work ends in its first half. Most workers poll at least every ten seconds, and so in the second.
+    private static final long IDLE_NANOS = 22_000 * MILLI;
 
     private Survey() {}
 
-    /// Replaces the load of a plan for the workload `operations`.
+    /// The episodes for the workload `operations`.
     ///
     /// @param triesFreshKeys false if the user has chosen the keys
-    public static Scenario of(Scenario base, boolean triesFreshKeys) {
-        RunSpec spec = base.spec();
+    /// @param hasReferences whether the try also has those of the serial check, which trace most operations on a key of their own
+    public static List<Episode> episodes(
+            RunSpec spec, boolean triesFreshKeys, boolean hasReferences) {
         DescribedWorkload workload = (DescribedWorkload) spec.workload();
         List<String> kinds = kinds(workload);
         String known = workload.key(spec.keys());
@@ -45,14 +47,26 @@ public final class Survey {
         if (triesFreshKeys) {
             episodes.addAll(twoRounds(workload, FRESH_KEY, FreshKeys.key(workload, 0)));
             for (int kind = 1; kind < kinds.size(); kind++) {
-                episodes.add(single(workload, ALONE, FreshKeys.key(workload, kind), 0, kind));
+                if (!hasReferences || !isWholeInReferences(spec, kinds.get(kind))) {
+                    episodes.add(single(workload, ALONE, FreshKeys.key(workload, kind), 0, kind));
+                }
             }
         }
         episodes.add(single(workload, NEW_CLIENT, known, Episode.REGULAR_CLIENTS, 0));
         episodes.add(single(workload, NEW_CLIENT, known, Episode.REGULAR_CLIENTS + 1, 0));
-        episodes.add(Episode.of(LATE_WORK, known).withReads(IDLE_NANOS, List.of()));
+
         episodes.add(Episode.of(IDLE, known).withReads(IDLE_NANOS, List.of()));
-        return withEpisodes(base, FreshKeys.withFreshValues(episodes));
+        return FreshKeys.withFreshValues(episodes);
+    }
+
+    /// Whether a reference sends an operation as the load does. The serial check splits flows, and sends no second copy.
+    static boolean isWholeInReferences(RunSpec spec, String kind) {
+        return spec.finalChecks().serialCheck().stream()
+                .flatMap(check -> check.requests().stream())
+                .anyMatch(request ->
+                        request.operation().equals(kind)
+                                && request.step() == 0
+                                && !request.twice());
     }
 
     /// The same plan with these episodes, and with few other clients, since each may have to log in.

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// The only memory of what a search has done, and has left to do. Planners add experiments, choose their order and report their results.
-/// No experiment is ever removed.
+/// No experiment is ever removed, only the placeholder of a request that had none.
 ///
 /// ```
 /// pending --> passed | not comparable | violated
@@ -40,6 +40,7 @@ public final class ExperimentList {
     private final SortedMap<String, Boolean> checks = new TreeMap<>();
     private final Set<Kind> unlisted = EnumSet.noneOf(Kind.class);
     private final Set<Account.Remark> remarks = new LinkedHashSet<>();
+    private List<Account.Remark> untried = List.of();
     private int crowds;
 
     /// Begins a list with the anomalies that earlier searches have left open.
@@ -68,7 +69,7 @@ public final class ExperimentList {
     }
 
     /// Takes back the entry that stood for a request which could not be compared, when a later survey has found experiments for it.
-    public void replace(String id) {
+    public void removePlaceholder(String id) {
         experiments.remove(id);
     }
 
@@ -166,6 +167,11 @@ public final class ExperimentList {
         remarks.add(new Account.Remark(topic, text));
     }
 
+    /// Replaces the list of what the serial check has no experiments for, which shrinks as the survey goes on.
+    public void setUntried(List<Account.Remark> current) {
+        untried = List.copyOf(current);
+    }
+
     public Account account() {
         return new Account(
                 experiments.keySet().stream().map(this::get).toList(),
@@ -173,6 +179,6 @@ public final class ExperimentList {
                 new TreeMap<>(checks),
                 List.copyOf(unlisted),
                 crowds,
-                List.copyOf(remarks));
+                Stream.concat(remarks.stream(), untried.stream()).toList());
     }
 }

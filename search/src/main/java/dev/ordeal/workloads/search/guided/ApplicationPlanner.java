@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.application.Calibration;
@@ -48,6 +49,9 @@ final class ApplicationPlanner {
     /// Roughly what a serial try costs, in starts of the system. The tries between them get no more, so that both have half of the budget.
     private static final int STARTS_PER_SERIAL_TRY = 3;
 
+    /// The number of the serial turn that follows the survey of new keys, from 1.
+    private static final int FIRST_RACES = 2;
+
     private static final int TRIES_PER_LATER_COMPARISON = 6;
 
     /// What a try does.
@@ -80,6 +84,9 @@ final class ApplicationPlanner {
 
     private final List<Assignment> assignments = new ArrayList<>();
 
+    /// Whether the survey's episodes with whole operations are in the try that has its references. Such a try skips the user's checks.
+    private final boolean sharesSurvey;
+
     /// Both are null until a survey has reached its end, and stay so unless the load has episodes.
     private @Nullable Profile profile;
 
@@ -90,6 +97,7 @@ final class ApplicationPlanner {
 
     private int comparisons;
     private int turns;
+    private int serialTurns;
     private int finishedSerialTries;
 
     ApplicationPlanner(Space space, Swarm swarm, ExperimentList list) {
@@ -101,13 +109,15 @@ final class ApplicationPlanner {
         crowds = new Crowds(space, swarm);
         grid = crowds.grid;
         Share share = space.share();
+        sharesSurvey = space.checksSerially() && hasEpisodes() && space.ownChecks().isEmpty();
         serial =
                 space.checksSerially()
                         ? new SerialSearch(
                                 space.base(),
                                 faults,
                                 pair -> SerialSearch.shardOf(pair, share.shards()) == share.shard(),
-                                list)
+                                list,
+                                sharesSurvey ? surveyEpisodes() : List.of())
                         : null;
         if (hasEpisodes()) {
             list.awaitSurvey(ListedExperiment.Kind.FAULT);
@@ -121,7 +131,8 @@ final class ApplicationPlanner {
         }
     }
 
-    /// Assigns the first generation, and returns its size. Serial tries skip the user's checks, so the survey that evaluates them comes first.
+    /// Assigns the first generation, and returns its size. Serial tries skip the user's checks, so with those, the survey's whole
+    /// operations get a try of their own.
     int assignSurveys() {
         while (upgrades != null && comparisons < upgrades.listedComparisons()) {
             String name = upgrades.nameOf(comparisons);
@@ -132,9 +143,23 @@ final class ApplicationPlanner {
             assignments.add(Other.SURVEY);
         }
         if (serial != null && serial.hasTurn()) {
-            assignments.add(new OfSerialCheck(serial.takeTurn()));
+            assignSerialTurn(serial);
         }
         return assignments.size();
+    }
+
+    private void assignSerialTurn(SerialSearch search) {
+        assignments.add(new OfSerialCheck(search.takeTurn()));
+        serialTurns++;
+    }
+
+    private List<Episode> surveyEpisodes() {
+        return Survey.episodes(
+                swarm.calmSupply().spec(), triesFreshKeys(), /* hasReferences= */ true);
+    }
+
+    private boolean triesFreshKeys() {
+        return !space.fixed().contains(Space.Part.KEYS);
     }
 
     /// Puts a try of an earlier release before the surveys.
@@ -191,10 +216,12 @@ final class ApplicationPlanner {
         Measurements measured = seen.measurements();
         Assignment assignment = assignments.get(index);
         boolean hasVerdict = seen.result() == ExitCode.VALID || seen.result() == ExitCode.VIOLATED;
+        if (serial != null && measured != null) {
+            serial.noteWrites(measured.writes());
+        }
         if (serial != null && assignment instanceof OfSerialCheck(var turn)) {
             serial.learn(turn, seen.serialLesson());
             finishedSerialTries++;
-            return List.of();
         }
         if (assignment instanceof OfUpgrade(var plans, int number)) {
             if (hasVerdict) {
@@ -220,7 +247,11 @@ final class ApplicationPlanner {
             return List.of();
         }
         for (Site site : measured.sites()) {
-            grid.add(site, /* isRare= */ index > 1 && assignment != Other.SURVEY);
+            grid.add(
+                    site,
+                    /* isRare= */ index > 1
+                            && assignment != Other.SURVEY
+                            && measured.profile() == null);
             if (passes != null && grid.has(site)) {
                 passes.add(site);
             }
@@ -253,10 +284,11 @@ final class ApplicationPlanner {
             return;
         }
         crowds.learn(assignments.get(index) instanceof OfCrowd(var crowd) ? crowd : null, seen);
-        if (assignments.get(index) == Other.SURVEY && measured.calibration() != null) {
+        if ((assignments.get(index) == Other.SURVEY || measured.profile() != null)
+                && measured.calibration() != null) {
             crowds.calibrate(measured.calibration());
         }
-        if (measured.profile() != null) {
+        if (measured.profile() != null && passes == null) {
             profile = measured.profile();
             passes = new Passes(profile, calibration(), space.base(), faults, space.share(), list);
         }
@@ -268,12 +300,16 @@ final class ApplicationPlanner {
         boolean hasSurvey = false;
         for (int index = first; index < end; index++) {
             Rng rng = Rng.of(space.base().seed(), -index);
-            boolean followsScreening =
-                    assignments.getLast() instanceof OfSerialCheck(var last)
-                            && !last.experiments().isEmpty();
-            if (serial != null && !followsScreening && serial.hasTurn()) {
-                assignments.add(new OfSerialCheck(serial.takeTurn()));
-            } else if (!assignments.contains(Other.SURVEY)) {
+            if (serial != null && serial.isSurveying() && index - first >= MIN_SERIAL_GENERATION) {
+                // The races on used keys should not wait for a long generation.
+                break;
+            } else if (serial != null && isSerialTurnDue() && serial.hasTurn()) {
+                assignSerialTurn(serial);
+                if (sharesSurvey && serialTurns == FIRST_RACES) {
+                    // They find most bugs, so no other try spends CPU beside them.
+                    break;
+                }
+            } else if (passes == null && !assignments.contains(Other.SURVEY)) {
                 assignments.add(Other.SURVEY);
                 break;
             } else if (endsGeneration(index - first)) {
@@ -293,6 +329,12 @@ final class ApplicationPlanner {
             }
         }
         return assignments.size();
+    }
+
+    /// The serial check gets every second try, apart from its first ones.
+    private boolean isSerialTurnDue() {
+        return !(assignments.getLast() instanceof OfSerialCheck)
+                || serialTurns < (sharesSurvey ? FIRST_RACES + 1 : FIRST_RACES);
     }
 
     /// Whether a generation of this size ends, because only its results can tell whether some experiments are still pending.
@@ -329,8 +371,15 @@ final class ApplicationPlanner {
         Rng rng = Rng.of(space.base().seed(), index);
         Assignment assignment = assignments.get(index);
         if (assignment == Other.SURVEY && hasEpisodes()) {
+            Scenario supply = swarm.calmSupply();
             return Optional.of(
-                    whole(Survey.of(swarm.calmSupply(), !space.fixed().contains(Space.Part.KEYS))));
+                    whole(
+                            Survey.withEpisodes(
+                                    supply,
+                                    Survey.episodes(
+                                            supply.spec(),
+                                            triesFreshKeys(),
+                                            /* hasReferences= */ false))));
         }
         if (assignment instanceof OfSerialCheck(var turn)) {
             return Optional.of(whole(planOf(turn)));

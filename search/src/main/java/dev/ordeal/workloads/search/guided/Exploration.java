@@ -379,12 +379,12 @@ public final class Exploration {
                         isLearned ? null : index,
                         result.syscalls(),
                         List.copyOf(triaged.evaluatedChecks));
-        boolean awaitedSurvey = plans.serial().filter(SerialSearch::awaitsSurvey).isPresent();
+        boolean knewRequests = plans.serial().filter(SerialSearch::knowsRequests).isPresent();
         journal.addUsedFiles(result.usedFiles());
         journal.append(line);
         learn(line);
         plans.application().ifPresent(estimate::tick);
-        if (awaitedSurvey && plans.serial().filter(SerialSearch::awaitsSurvey).isEmpty()) {
+        if (!knewRequests && plans.serial().filter(SerialSearch::knowsRequests).isPresent()) {
             Stream.ofNullable(bounds().serial())
                     .flatMap(serial -> serial.gapsInWords().stream())
                     .forEach(listener::note);

@@ -142,11 +142,17 @@ final class GuidedPlans implements PlanSource {
                     learn(line.lesson());
                 }
             }
+            case Journal.Anomalies seen when seen.ofTry() == Journal.Anomalies.EARLIER_RELEASE ->
+                    keepOfEarlierRelease(seen.lesson().anomalies());
             case Journal.Anomalies seen ->
                     application().orElseThrow().noteAnomalies(seen.ofTry(), seen.lesson());
             case Journal.Confirmation confirmation -> {
-                serial().orElseThrow()
-                        .learnConfirmation(confirmation.repeated(), confirmation.lesson());
+                if (confirmation.repeated().isEmpty()) {
+                    keepOfEarlierRelease(confirmation.lesson().anomalies());
+                } else {
+                    serial().orElseThrow()
+                            .learnConfirmation(confirmation.repeated(), confirmation.lesson());
+                }
                 confirmation
                         .hidden()
                         .forEach(text -> planner.experiments.remark(Account.Topic.HIDDEN, text));
@@ -160,7 +166,16 @@ final class GuidedPlans implements PlanSource {
         if (seen.result() == ExitCode.VALID && seen.serialLesson().pairs().isEmpty()) {
             planner.experiments.countEvaluated(ownChecks);
         }
-        for (Anomaly anomaly : seen.anomalies()) {
+        keepOfEarlierRelease(seen.anomalies());
+        if (planner.application != null && line.unlearnedIndex() == null) {
+            planner.application.insertUnknownTry();
+            unknownTries++;
+            generationEnd++;
+        }
+    }
+
+    private void keepOfEarlierRelease(List<Anomaly> anomalies) {
+        for (Anomaly anomaly : anomalies) {
             planner.experiments.update(
                     Sighting.of("", "", anomaly)
                             .with(
@@ -168,11 +183,6 @@ final class GuidedPlans implements PlanSource {
                                             ? Sighting.Status.CONFIRMED
                                             : Sighting.Status.UNCONFIRMED,
                                     ""));
-        }
-        if (planner.application != null && line.unlearnedIndex() == null) {
-            planner.application.insertUnknownTry();
-            unknownTries++;
-            generationEnd++;
         }
     }
 

@@ -48,6 +48,10 @@ public final class Journal implements AutoCloseable {
     /// The version of the format, and the fingerprints of the programs. Version 1 did not have this file.
     private static final String HEADER = "search.json";
 
+    /// Each line has had its version since this one, because a resumed search appends to the lines of an earlier release.
+    private static final int VERSION = 5;
+
+    private static final String VERSION_FIELD = "formatVersion";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// A line of the journal.
@@ -59,7 +63,7 @@ public final class Journal implements AutoCloseable {
     /// @param unlearnedIndex the index of a try that the end of the search cut short or put out of order. It counts for the verdict, but a
     ///     resumed search runs it again. Null for all others
     /// @param syscalls null before version 3
-    /// @param evaluatedChecks those that came to a verdict; null before version 4
+    /// @param evaluatedChecks those that came to a verdict; null before version 4, and with the serial check before version 5
     record Line(
             CoverageDelta lesson,
             @JsonAlias("discovery")
@@ -72,11 +76,15 @@ public final class Journal implements AutoCloseable {
             implements Entry {}
 
     /// What a serial try has shown that a resumed search runs again.
-    record Anomalies(int ofTry, SerialLesson lesson) implements Entry {}
+    ///
+    /// @param ofTry [#EARLIER_RELEASE] if its plan is unknown
+    record Anomalies(int ofTry, SerialLesson lesson) implements Entry {
+        static final int EARLIER_RELEASE = -1;
+    }
 
     /// A run that was to confirm anomalies of the serial check. Like a triage, it is no try.
     ///
-    /// @param repeated the ids of its experiments, by their keys
+    /// @param repeated the ids of its experiments, by their keys; empty if an earlier release made the run
     /// @param hidden the findings that a less specific id of a known bug has matched, in words
     /// @param doubt null unless the run has also violated another check, and that did not repeat
     record Confirmation(
@@ -248,9 +256,10 @@ public final class Journal implements AutoCloseable {
     }
 
     void append(Entry line) {
+        ObjectNode json = JSON.<ObjectNode>valueToTree(line).put(VERSION_FIELD, VERSION);
         try {
             Files.writeString(
-                    file(), JSON.writeValueAsString(line) + "\n", StandardOpenOption.APPEND);
+                    file(), JSON.writeValueAsString(json) + "\n", StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw RunDirectory.unwritable(directory, e);
         }
@@ -270,7 +279,12 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    private static Entry entry(ObjectNode line) throws JsonProcessingException {
+    private Entry entry(ObjectNode line) throws JsonProcessingException {
+        if (line.remove(VERSION_FIELD) == null
+                && spec.finalChecks().serial() != null
+                && spec.upgradeFrom() == null) {
+            forgetExperiments(line);
+        }
         if (line.has("ofTry")) {
             return JSON.treeToValue(line, Anomalies.class);
         }
@@ -287,6 +301,17 @@ public final class Journal implements AutoCloseable {
             }
         }
         return JSON.treeToValue(line, Line.class);
+    }
+
+    /// Up to version 4, a search with the serial check had two surveys, and so its tries had other experiments than today's.
+    private static void forgetExperiments(ObjectNode line) {
+        if (line.has("ofTry")) {
+            line.put("ofTry", Anomalies.EARLIER_RELEASE);
+        } else if (line.has("repeated")) {
+            line.putObject("repeated");
+        } else {
+            line.remove("evaluatedChecks");
+        }
     }
 
     /// A killed search may have left a part of one.

@@ -9,7 +9,6 @@ import dev.ordeal.workloads.search.trace.Step;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,21 +53,20 @@ record Footprint(
                     && access.affects(other.access);
         }
 
-        /// The same for each occurrence of the call.
-        List<String> name() {
-            return List.of(point.service(), point.event());
+        Step.Name name() {
+            return new Step.Name(point.service(), point.event());
         }
     }
 
     /// @param ofDisk the steps in which it changes files itself
-    static Footprint of(RequestTrace trace, Predicate<Step> isOfJob, List<Step> ofDisk) {
+    static Footprint of(RequestTrace trace, List<Step> ofDisk) {
         List<Step> calls = trace.steps().stream().filter(Step::isCall).toList();
-        List<Step> own = calls.stream().filter(isOfJob.negate()).toList();
+        List<Step> own = calls.stream().filter(call -> !trace.isOfJob(call)).toList();
         // What is not decoded may be the traffic of a replica, unless the request's own calls to
         // that server look the same.
         List<Step> late =
                 calls.stream()
-                        .filter(isOfJob)
+                        .filter(trace::isOfJob)
                         .filter(call ->
                                 call.isDecodedCall()
                                         || own.stream()

@@ -6,9 +6,11 @@ import dev.ordeal.nemesis.outside.OutsideFailure;
 import dev.ordeal.workloads.plan.Episode.Request;
 import dev.ordeal.workloads.search.serial.RequestSupply.Copy;
 import dev.ordeal.workloads.search.serial.RequestSurvey.Surveyed;
+import dev.ordeal.workloads.search.serial.RequestSurvey.UsedKey;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,20 +35,75 @@ final class Pairings {
     List<Interference> all() {
         List<List<Interference>> ofTwo =
                 twoAtATime()
-                        .filter(two -> conflict(two.getFirst(), two.getLast()))
+                        .filter(two -> two.getFirst().conflictsWith(two.getLast()))
                         .map(two -> racesOf(two.getFirst(), two.getLast()))
                         .collect(Collectors.toCollection(ArrayList::new));
         List<List<Interference>> alone =
                 rivals.stream()
                         .filter(survey::isSeen)
-                        .map(this::alone)
+                        .map(one -> alone(one, ""))
                         .collect(Collectors.toCollection(ArrayList::new));
         supply.rotate(ofTwo);
         supply.rotate(alone);
-        return Stream.of(rivals.stream().map(this::racesWithItself), ofTwo.stream(), alone.stream())
+        return Stream.of(
+                        rivals.stream().map(this::racesWithItself),
+                        ofTwo.stream(),
+                        alone.stream(),
+                        Stream.of(onUsedKeys()))
                 .flatMap(lists -> lists)
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /// Each further path gets its own experiments, and each further combination of two paths its race, on the first key that has it.
+    private List<Interference> onUsedKeys() {
+        Set<Set<List<?>>> raced = new HashSet<>();
+        rivals.forEach(a -> rivals.forEach(b -> raced.add(paths(a, b))));
+        List<Interference> all = new ArrayList<>();
+        for (UsedKey key : survey.usedKeys()) {
+            String detail = "after " + key.changedBy().name();
+            List<Surveyed> requests = key.requests();
+            for (int i = 0; i < requests.size(); i++) {
+                Surveyed a = requests.get(i);
+                if (changesData(a) && raced.add(paths(a, a))) {
+                    all.addAll(racesOfCopies(a, detail));
+                    all.addAll(alone(a, detail));
+                }
+                for (Surveyed b : requests.subList(i + 1, requests.size())) {
+                    if ((changesData(a) || changesData(b))
+                            && a.conflictsWith(b)
+                            && raced.add(paths(a, b))) {
+                        all.addAll(races(pairing(a, b).withDetail(detail), a, b, isLikely(a, b)));
+                    }
+                }
+            }
+        }
+        return all;
+    }
+
+    /// A read that writes nothing counts as having one path, whatever it finds.
+    private Set<List<?>> paths(Surveyed a, Surveyed b) {
+        return Stream.of(a, b)
+                .<List<?>>map(one ->
+                        List.of(one.request(), changesData(one) ? one.trace().path() : Set.of()))
+                .collect(Collectors.toSet());
+    }
+
+    Untried untried() {
+        List<Surveyed> paths =
+                Stream.concat(
+                                rivals.stream(),
+                                survey.usedKeys().stream().flatMap(key -> key.requests().stream()))
+                        .toList();
+        return new Untried(
+                uninterrupted(paths),
+                survey.unfollowedWriters(),
+                Stream.concat(
+                                paths.stream().flatMap(one -> one.trace().writeNames().stream()),
+                                survey.otherJobs().writeNames().stream())
+                        .collect(Collectors.toSet()),
+                independentPairs(),
+                !supply.check.starts().isEmpty());
     }
 
     private Stream<List<Surveyed>> twoAtATime() {
@@ -58,56 +115,52 @@ final class Pairings {
     }
 
     /// How many pairs of requests are not raced, because neither writes what the other touches.
-    long independentPairs() {
-        return twoAtATime().filter(two -> !conflict(two.getFirst(), two.getLast())).count();
+    private long independentPairs() {
+        return twoAtATime().filter(two -> !two.getFirst().conflictsWith(two.getLast())).count();
     }
 
     /// The requests that get no crash, because none of their calls leaves work undone, or because no read shows their effect.
-    Stream<String> uninterrupted() {
+    private List<String> uninterrupted(List<Surveyed> paths) {
         return rivals.stream()
-                .filter(one ->
-                        survey.isSeen(one)
-                                && (one.trace().crashes().isEmpty()
-                                        || one.changedReads().isEmpty()))
-                .map(one -> one.request().name());
+                .filter(survey::isSeen)
+                .map(Surveyed::request)
+                .filter(request ->
+                        paths.stream()
+                                .filter(path -> path.request().equals(request))
+                                .allMatch(path ->
+                                        path.trace().crashes().isEmpty()
+                                                || path.changedReads().isEmpty()))
+                .map(SerialCheck.Request::name)
+                .toList();
     }
 
     private boolean changesData(Surveyed one) {
         return one.trace().writes() || survey.isSeen(one);
     }
 
-    private static boolean changeSameRead(Surveyed a, Surveyed b) {
-        return !Collections.disjoint(a.changedReads(), b.changedReads());
-    }
-
-    private static boolean conflict(Surveyed a, Surveyed b) {
-        return changeSameRead(a, b)
-                || a.changedReads().contains(b.request().operation())
-                || b.changedReads().contains(a.request().operation())
-                || a.footprint().conflictsWith(b.footprint());
-    }
-
     private List<Interference> racesOf(Surveyed a, Surveyed b) {
-        // Two steps of one flow belong to two executions of it.
-        boolean isOneFlow = a.request().operation().equals(b.request().operation());
-        Pairing pairing =
-                pairing(
-                        List.of(),
-                        a,
-                        isOneFlow ? Copy.SECOND_BESIDE : Copy.FIRST,
-                        b,
-                        Copy.FIRST_BESIDE);
-        boolean fillsCache =
-                Stream.of(a, b).anyMatch(one -> one.request().reads() && one.trace().writes())
-                        && Stream.of(a, b).anyMatch(survey::isSeen);
-        List<Interference> races =
-                new ArrayList<>(races(pairing, a, b, changeSameRead(a, b) || fillsCache));
+        Pairing pairing = pairing(a, b);
+        List<Interference> races = new ArrayList<>(races(pairing, a, b, isLikely(a, b)));
         races.addAll(withWarmCache(pairing, a, b));
         sequels(a, b)
                 .forEach(sequel ->
                         races.addAll(
-                                races(pairing.followedBy(sequel), a, b, changeSameRead(a, b))));
+                                races(pairing.followedBy(sequel), a, b, a.changesSameReadAs(b))));
         return races;
+    }
+
+    private Pairing pairing(Surveyed a, Surveyed b) {
+        // Two steps of one flow belong to two executions of it.
+        boolean isOneFlow = a.request().operation().equals(b.request().operation());
+        return pairing(
+                List.of(), a, isOneFlow ? Copy.SECOND_BESIDE : Copy.FIRST, b, Copy.FIRST_BESIDE);
+    }
+
+    /// Whether two different requests change the same read, or one of them fills a cache.
+    private boolean isLikely(Surveyed a, Surveyed b) {
+        return a.changesSameReadAs(b)
+                || (Stream.of(a, b).anyMatch(one -> one.request().reads() && one.trace().writes())
+                        && Stream.of(a, b).anyMatch(survey::isSeen));
     }
 
     /// The cache of a fresh key is empty, and a change may take another path once a read has filled it.
@@ -174,22 +227,8 @@ final class Pairings {
         if (!changesData(one)) {
             return List.of();
         }
-        boolean isSeen = survey.isSeen(one);
-        List<Interference> races = new ArrayList<>();
-        // A double click. In a later step, both copies use what the same earlier steps have kept.
-        Pairing identical = pairing(List.of(), one, Copy.FIRST, one, Copy.FIRST_BESIDE);
-        Pairing distinct = pairing(List.of(), one, Copy.FIRST, one, Copy.SECOND);
-        if (!identical.equals(distinct)) {
-            races.addAll(races(identical, one, one, isSeen && one.request().step() > 1));
-        }
+        List<Interference> races = new ArrayList<>(racesOfCopies(one, ""));
         int limit = survey.limit(one);
-        boolean isLimitedEarlier = survey.isLimitedEarlier(one);
-        boolean hasWholeFlows = isLimitedEarlier && limit == 1;
-        races.addAll(races(distinct.withWholeFlows(hasWholeFlows), one, one, isSeen));
-        if (survey.worksForOtherUser(one)) {
-            Pairing ofTwoUsers = pairing(List.of(), one, Copy.FIRST, one, Copy.OF_OTHER_USER);
-            races.addAll(races(ofTwoUsers.withWholeFlows(hasWholeFlows), one, one, isSeen));
-        }
         if (limit > 1) {
             Pairing atLimit =
                     pairing(
@@ -198,12 +237,46 @@ final class Pairings {
                             Copy.repetition(limit - 1),
                             one,
                             Copy.repetition(limit));
-            races.addAll(races(atLimit.withWholeFlows(isLimitedEarlier), one, one, true));
+            races.addAll(
+                    races(atLimit.withWholeFlows(survey.isLimitedEarlier(one)), one, one, true));
         }
+        Pairing distinct = pairing(List.of(), one, Copy.FIRST, one, Copy.SECOND);
         races.addAll(withWarmCache(distinct, one, one));
         sequels(one, one)
                 .forEach(sequel ->
                         races.addAll(races(distinct.followedBy(sequel), one, one, false)));
+        return races;
+    }
+
+    /// The races of a request with an exact copy, with other values, and from a second user.
+    ///
+    /// @param detail empty on a new key
+    private List<Interference> racesOfCopies(Surveyed one, String detail) {
+        boolean isSeen = survey.isSeen(one);
+        List<Interference> races = new ArrayList<>();
+        // A double click. In a later step, both copies use what the same earlier steps have kept.
+        Pairing identical = pairing(List.of(), one, Copy.FIRST, one, Copy.FIRST_BESIDE);
+        Pairing distinct = pairing(List.of(), one, Copy.FIRST, one, Copy.SECOND);
+        if (!identical.equals(distinct)) {
+            races.addAll(
+                    races(
+                            identical.withDetail(detail),
+                            one,
+                            one,
+                            isSeen && one.request().step() > 1));
+        }
+        boolean hasWholeFlows = survey.isLimitedEarlier(one) && survey.limit(one) == 1;
+        races.addAll(
+                races(distinct.withDetail(detail).withWholeFlows(hasWholeFlows), one, one, isSeen));
+        if (survey.worksForOtherUser(one)) {
+            Pairing ofTwoUsers = pairing(List.of(), one, Copy.FIRST, one, Copy.OF_OTHER_USER);
+            races.addAll(
+                    races(
+                            ofTwoUsers.withDetail(detail).withWholeFlows(hasWholeFlows),
+                            one,
+                            one,
+                            isSeen));
+        }
         return races;
     }
 
@@ -231,7 +304,9 @@ final class Pairings {
     }
 
     /// Its retries, its overlaps with jobs, its second copy, and the faults that it must survive.
-    private List<Interference> alone(Surveyed one) {
+    ///
+    /// @param detail tells the retries of a further path apart. Its other experiments only get new ids at calls that no earlier path has
+    private List<Interference> alone(Surveyed one, String detail) {
         // Without a read, only a second success would show, and a retry may have one.
         if (one.changedReads().isEmpty() || one.request().reads()) {
             return List.of();
@@ -243,7 +318,7 @@ final class Pairings {
                         .filter(route ->
                                 one.changedReads().contains(SerialCheck.OUTSIDE + "/" + route))
                         .toList();
-        Pairing retry = Pairing.single(Purpose.RETRY, preparation, sent, "");
+        Pairing retry = Pairing.single(Purpose.RETRY, preparation, sent, "").withDetail(detail);
         List<Interference> all = new ArrayList<>();
         routes.forEach(route ->
                 interruptions
@@ -275,7 +350,7 @@ final class Pairings {
                 List<Request> earlier =
                         Stream.of(
                                         late.enabling(),
-                                        supply.upTo(late.request(), Copy.ENABLING),
+                                        supply.upTo(late.request(), Copy.EARLIER),
                                         preparation)
                                 .flatMap(List::stream)
                                 .distinct()

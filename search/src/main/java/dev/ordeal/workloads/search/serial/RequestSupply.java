@@ -53,8 +53,8 @@ final class RequestSupply {
 
         static final Copy SECOND_BESIDE = new Copy(1, 0, false);
 
-        /// For a request that another one needs before it does anything.
-        static final Copy ENABLING = repetition(MAX_REPETITIONS);
+        /// For a request that changes the key before the requests that are traced or tested.
+        static final Copy EARLIER = repetition(MAX_REPETITIONS);
 
         static Copy repetition(int index) {
             return new Copy(2 + index, index % 2, false);
@@ -85,6 +85,9 @@ final class RequestSupply {
         Map<String, Object> marks = new LinkedHashMap<>();
         if (read.isPresent()) {
             marks.put(SerialCheck.AS_REQUEST, 1L);
+        }
+        if (copy.equals(Copy.EARLIER)) {
+            marks.put(SerialCheck.AS_PAST, 1L);
         }
         if (request.step() > 0) {
             marks.put(SerialCheck.ONLY_STEP, (long) request.step());

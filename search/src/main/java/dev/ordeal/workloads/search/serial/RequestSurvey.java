@@ -6,19 +6,29 @@ import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.search.serial.Pairing.Sequence;
 import dev.ordeal.workloads.search.serial.RequestSupply.Copy;
 import dev.ordeal.workloads.search.serial.SerialLesson.Sample;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The serial tries that send each request alone. The first sends them on fresh keys. Those that do nothing there, such as a restore, get
-/// another try after each of the others, for as long as that puts one more to work.
+/// The part of the survey that has references: it traces each request on a new key, after itself, and after the other writing requests.
+/// The first try has the new keys. The used keys follow, so that the first races do not wait for them.
+///
+/// A request that does nothing on a new key, such as a restore, is *idle*. It is tried after each of the others, for as long as that puts one
+/// more to work.
 final class RequestSurvey {
+    private static final int MAX_SEQUENCES_PER_TRY = 60;
+
     /// A request, and what it does.
     ///
     /// @param enablers the requests after each of which it works; empty if it needs none
@@ -39,6 +49,30 @@ final class RequestSurvey {
         List<String> changedReads() {
             return sample.effect().changedReads();
         }
+
+        boolean changesSameReadAs(Surveyed other) {
+            return !Collections.disjoint(changedReads(), other.changedReads());
+        }
+
+        /// Whether one of the two changes what the other touches.
+        boolean conflictsWith(Surveyed other) {
+            return changesSameReadAs(other)
+                    || changedReads().contains(other.request.operation())
+                    || other.changedReads().contains(request.operation())
+                    || footprint().conflictsWith(other.footprint());
+        }
+    }
+
+    /// A key that one request has changed.
+    ///
+    /// @param requests those that work on it, with their paths there
+    record UsedKey(Request changedBy, List<Surveyed> requests) {}
+
+    /// A request that is traced after another one.
+    private record Probe(Surveyed earlier, Request request) {
+        List<Request> names() {
+            return List.of(earlier.request, request);
+        }
     }
 
     private final RequestSupply supply;
@@ -47,27 +81,45 @@ final class RequestSurvey {
     private final Map<Request, String> keysOfRepetitions = new HashMap<>();
     private final Map<Request, Surveyed> surveyed = new LinkedHashMap<>();
 
+    /// By the [names][Probe#names] of their probes.
+    private final Map<List<Request>, Sample> samplesOnUsedKeys = new HashMap<>();
+
+    /// The writing requests after which the others have been traced.
+    private final List<Surveyed> followedWriters = new ArrayList<>();
+
+    /// The same for those that wait for a try, and for those of the planned one.
+    private final Deque<Surveyed> waitingWriters = new ArrayDeque<>();
+
+    private final List<Surveyed> plannedWriters = new ArrayList<>();
+    private final Set<Probe> plannedProbes = new LinkedHashSet<>();
+
     /// Null when the survey is over.
     private @Nullable SerialTry planned;
 
-    /// Those after which the planned try sends the idle requests; empty in the first one.
+    /// Those after which the planned try sends the idle requests.
     private List<Surveyed> enablers = List.of();
 
     private SerialLesson first = SerialLesson.NONE;
+    private boolean hasBegun;
     private boolean hasRepeated;
 
-    RequestSurvey(RequestSupply supply) {
+    /// @param wholeOperations episodes that send each operation, and so warm the system up; may be empty
+    RequestSurvey(RequestSupply supply, List<Episode> wholeOperations) {
         this.supply = supply;
         requests = supply.check.requests();
         if (requests.stream().anyMatch(request -> !request.reads())) {
-            planned = onFreshKeys();
+            planned = onFreshKeys(wholeOperations);
         }
     }
 
-    private SerialTry onFreshKeys() {
+    private SerialTry onFreshKeys(List<Episode> wholeOperations) {
         SerialTry survey = SerialTry.survey(supply);
         List<Request> changing = requests.stream().filter(request -> !request.reads()).toList();
-        changing.forEach(request -> survey.addWarmUp(supply.upTo(request, Copy.FIRST)));
+        if (wholeOperations.isEmpty()) {
+            changing.forEach(request -> survey.addWarmUp(supply.upTo(request, Copy.FIRST)));
+        } else {
+            survey.addWholeOperations(wholeOperations);
+        }
         addReferences(survey, requests.stream().map(request -> supply.upTo(request, Copy.FIRST)));
         // These come last, because they may use up a quota.
         for (Request request : changing) {
@@ -82,15 +134,39 @@ final class RequestSurvey {
         return survey;
     }
 
-    private SerialTry afterEnablers() {
+    /// Null if no request is left to trace.
+    private @Nullable SerialTry onUsedKeys() {
+        plannedProbes.clear();
+        plannedWriters.clear();
+        idle().forEach(request ->
+                enablers.forEach(enabler -> plannedProbes.add(new Probe(enabler, request))));
+        while (!waitingWriters.isEmpty() && plannedProbes.size() < MAX_SEQUENCES_PER_TRY) {
+            Surveyed writer = waitingWriters.remove();
+            plannedWriters.add(writer);
+            affectedBy(writer)
+                    .map(one -> new Probe(writer, one.request))
+                    .filter(probe -> !samplesOnUsedKeys.containsKey(probe.names()))
+                    .forEach(plannedProbes::add);
+        }
+        if (plannedProbes.isEmpty()) {
+            followedWriters.addAll(plannedWriters);
+            plannedWriters.clear();
+            return null;
+        }
         SerialTry survey = SerialTry.survey(supply);
-        enablers.forEach(enabler -> survey.addWarmUp(enabling(enabler)));
-        addReferences(
-                survey,
-                idle().stream()
-                        .flatMap(request ->
-                                enablers.stream().map(enabler -> after(enabler, request))));
+        plannedProbes.stream()
+                .map(Probe::earlier)
+                .distinct()
+                .forEach(earlier -> survey.addWarmUp(enabling(earlier)));
+        addReferences(survey, plannedProbes.stream().map(this::sequence));
         return survey;
+    }
+
+    /// The requests that may take another path after this one, because they touch what it changes.
+    private Stream<Surveyed> affectedBy(Surveyed writer) {
+        return surveyed.values().stream()
+                .filter(one -> isTraced(one.sample) && one.sample.effect().isDone())
+                .filter(one -> one.equals(writer) || one.conflictsWith(writer));
     }
 
     /// Each sequence with and without its last request.
@@ -109,12 +185,14 @@ final class RequestSurvey {
     private List<Episode.Request> enabling(Surveyed enabler) {
         return Stream.concat(
                         enabler.enabling.stream(),
-                        supply.upTo(enabler.request, Copy.ENABLING).stream())
+                        supply.upTo(enabler.request, Copy.EARLIER).stream())
                 .toList();
     }
 
-    private List<Episode.Request> after(Surveyed enabler, Request request) {
-        return Stream.concat(enabling(enabler).stream(), supply.upTo(request, Copy.FIRST).stream())
+    private List<Episode.Request> sequence(Probe probe) {
+        return Stream.concat(
+                        enabling(probe.earlier).stream(),
+                        supply.upTo(probe.request, Copy.FIRST).stream())
                 .toList();
     }
 
@@ -129,7 +207,21 @@ final class RequestSurvey {
 
     /// Whether it has a result for the requests on fresh keys.
     boolean hasBegun() {
-        return isOver() || !enablers.isEmpty();
+        return isOver() || hasBegun;
+    }
+
+    /// Whether no idle request waits for a try after the others.
+    boolean hasTriedIdleRequests() {
+        return isOver() || (hasBegun && (enablers.isEmpty() || idle().isEmpty()));
+    }
+
+    /// About how many tries it still needs.
+    int remainingTries() {
+        return isOver()
+                ? 0
+                : 1
+                        + (int) waitingWriters.stream().flatMap(this::affectedBy).count()
+                                / MAX_SEQUENCES_PER_TRY;
     }
 
     /// Takes the result of the [planned][#planned] try. One that ended too early is repeated once.
@@ -140,7 +232,8 @@ final class RequestSurvey {
             return;
         }
         List<Surveyed> found =
-                enablers.isEmpty() ? learnFirst(survey, lesson) : learnEnabled(survey, lesson);
+                hasBegun ? learnUsedKeys(survey, lesson) : learnFirst(survey, lesson);
+        hasBegun = true;
         found.forEach(one -> {
             surveyed.put(one.request, one);
             supply.awaitJobs(one.footprint().jobNanos());
@@ -154,7 +247,14 @@ final class RequestSurvey {
                 found.stream()
                         .filter(one -> !one.request.reads() && !one.changedReads().isEmpty())
                         .toList();
-        planned = enablers.isEmpty() || idle().isEmpty() ? null : afterEnablers();
+        found.stream()
+                .filter(one ->
+                        !one.request.reads()
+                                && isTraced(one.sample)
+                                && one.sample.effect().isDone())
+                .filter(one -> one.trace().writes() || isSeen(one))
+                .forEach(waitingWriters::add);
+        planned = onUsedKeys();
     }
 
     private List<Surveyed> learnFirst(SerialTry survey, SerialLesson lesson) {
@@ -171,18 +271,22 @@ final class RequestSurvey {
                 .toList();
     }
 
-    private List<Surveyed> learnEnabled(SerialTry survey, SerialLesson lesson) {
+    /// @return the idle requests that another one has put to work
+    private List<Surveyed> learnUsedKeys(SerialTry survey, SerialLesson lesson) {
+        for (Probe probe : plannedProbes) {
+            Sample sample = lesson.samples().get(survey.keyOfReference(sequence(probe)));
+            if (sample != null && isTraced(sample)) {
+                samplesOnUsedKeys.put(probe.names(), sample);
+                supply.awaitJobs(sample.trace().footprint().jobNanos());
+            }
+        }
+        followedWriters.addAll(plannedWriters);
         List<Surveyed> found = new ArrayList<>();
         for (Request request : idle()) {
             Map<Surveyed, Sample> working = new LinkedHashMap<>();
             for (Surveyed enabler : enablers) {
-                Sample sample =
-                        lesson.samples().get(survey.keyOfReference(after(enabler, request)));
-                if (sample != null
-                        && isTraced(sample)
-                        && (request.reads()
-                                ? sample.effect().isDone()
-                                : !sample.effect().changedReads().isEmpty())) {
+                Sample sample = samplesOnUsedKeys.get(new Probe(enabler, request).names());
+                if (sample != null && works(request, sample)) {
                     working.put(enabler, sample);
                 }
             }
@@ -199,6 +303,51 @@ final class RequestSurvey {
                                             enabling(one.getKey()))));
         }
         return found;
+    }
+
+    private static boolean works(Request request, Sample sample) {
+        return request.reads()
+                ? sample.effect().isDone()
+                : !sample.effect().changedReads().isEmpty();
+    }
+
+    /// The keys on which the requests have been traced so far.
+    List<UsedKey> usedKeys() {
+        return followedWriters.stream()
+                .map(writer ->
+                        new UsedKey(
+                                writer.request,
+                                rivals().stream()
+                                        .flatMap(one -> after(writer, one).stream())
+                                        .toList()))
+                .toList();
+    }
+
+    /// A request with the path that it takes after another one; empty if it does not work there.
+    private Optional<Surveyed> after(Surveyed writer, Surveyed one) {
+        boolean isUnaffected =
+                one.enabling.isEmpty() && !one.equals(writer) && !one.conflictsWith(writer);
+        return Optional.ofNullable(samplesOnUsedKeys.get(new Probe(writer, one.request).names()))
+                .or(() -> Optional.of(one.sample).filter(sample -> isUnaffected))
+                .filter(sample -> works(one.request, sample))
+                .map(sample -> new Surveyed(one.request, sample, one.enablers, enabling(writer)));
+    }
+
+    /// The names of the writing requests after which some request has not been traced.
+    List<String> unfollowedWriters() {
+        Stream<Surveyed> incomplete =
+                followedWriters.stream()
+                        .filter(writer ->
+                                affectedBy(writer)
+                                        .anyMatch(one ->
+                                                one.enabling.isEmpty()
+                                                        && !samplesOnUsedKeys.containsKey(
+                                                                new Probe(writer, one.request)
+                                                                        .names())));
+        return Stream.of(incomplete, plannedWriters.stream(), waitingWriters.stream())
+                .flatMap(writers -> writers)
+                .map(writer -> writer.request.name())
+                .toList();
     }
 
     private static boolean isTraced(Sample sample) {
@@ -238,7 +387,7 @@ final class RequestSurvey {
                 .filter(one ->
                         isSeen(one)
                                 || one.request.reads()
-                                || (isOver()
+                                || (hasTriedIdleRequests()
                                         && one.sample.effect().doubt().isEmpty()
                                         && one.trace().writes()))
                 .toList();
@@ -260,7 +409,7 @@ final class RequestSurvey {
                             "%s calls no other service and writes no file, so it cannot be held: add  without: [%s]  under serial"
                                     .formatted(request.name(), request.operation()))
                     .filter(why -> one.trace().holds().isEmpty() && !one.footprint().hasJob());
-        } else if (!isOver() && idle().contains(request)) {
+        } else if (!hasTriedIdleRequests() && idle().contains(request)) {
             return Optional.of(
                     "%s does nothing on a fresh key, and was not yet tried after the other requests: resume the search"
                             .formatted(request.name()));
@@ -306,6 +455,9 @@ final class RequestSurvey {
 
     /// Whether some effects come after the reads of their episodes.
     boolean isLate() {
-        return surveyed.values().stream().anyMatch(one -> one.sample.effect().isLate());
+        return Stream.concat(
+                        surveyed.values().stream().map(Surveyed::sample),
+                        samplesOnUsedKeys.values().stream())
+                .anyMatch(sample -> sample.effect().isLate());
     }
 }

@@ -62,19 +62,22 @@ public record SerialLesson(
     ///
     /// @throws java.util.NoSuchElementException unless the plan has serial episodes and a check that compares them
     public static SerialLesson of(Scenario plan, Outcome outcome) {
-        return of(plan, outcome, EpisodeRecord.allIn(outcome.history()));
+        return of(
+                plan,
+                outcome,
+                EpisodeRecord.allIn(outcome.history()),
+                () -> RunTrace.ofApplication(outcome.trace().events(), plan.spec().services()));
     }
 
-    /// The same, for a caller that has read the episodes of the history.
-    public static SerialLesson of(Scenario plan, Outcome outcome, List<EpisodeRecord> ran) {
+    /// The same, for a caller that has read the episodes and the events.
+    public static SerialLesson of(
+            Scenario plan, Outcome outcome, List<EpisodeRecord> ran, Supplier<RunTrace> run) {
         return of(
                         plan.serialCheck().orElseThrow(),
                         plan.plan().episodes(),
                         ran,
                         outcome.history(),
-                        () ->
-                                RunTrace.ofApplication(
-                                        outcome.trace().events(), plan.spec().services()),
+                        run,
                         outcome.judgement())
                 .withProblem(problem(plan, outcome, ran));
     }

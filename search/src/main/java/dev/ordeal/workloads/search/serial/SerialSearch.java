@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.search.serial;
 
-import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.checker.serial.PairResult;
 import dev.ordeal.checker.serial.Purpose;
@@ -14,11 +13,13 @@ import dev.ordeal.workloads.search.experiment.ExperimentList;
 import dev.ordeal.workloads.search.experiment.ListedExperiment;
 import dev.ordeal.workloads.search.experiment.ListedExperiment.Kind;
 import dev.ordeal.workloads.search.experiment.ListedExperiment.State;
+import dev.ordeal.workloads.search.trace.Step;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +29,7 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Lists the races, retries and compared faults of a search, hands them out try by try, and enters their results into the [ExperimentList]. It is pure: the
 /// same results lead to the same tries.
@@ -67,6 +69,16 @@ public final class SerialSearch {
     private final Set<String> planned = new HashSet<>();
 
     private final Deque<Turn> ready = new ArrayDeque<>();
+
+    /// The decoded writes that any try has shown.
+    private final Set<Step.Name> seenWrites = new LinkedHashSet<>();
+
+    /// Null until the survey has a result.
+    private @Nullable Untried untried;
+
+    /// The index of the next screening in [#TURNS].
+    private int nextTurn;
+
     private int screenings;
     private boolean isSurveying;
     private boolean hasTriesLeft = true;
@@ -75,14 +87,19 @@ public final class SerialSearch {
     ///
     /// @param faults those that the search may inject
     /// @param isOwnPair whether a pair with this name is this shard's
+    /// @param wholeOperations the episodes of the survey that need no references, for its first try; may be empty
     public SerialSearch(
-            RunSpec spec, List<Fault> faults, Predicate<String> isOwnPair, ExperimentList list) {
+            RunSpec spec,
+            List<Fault> faults,
+            Predicate<String> isOwnPair,
+            ExperimentList list,
+            List<Episode> wholeOperations) {
         this.list = list;
         this.isOwnPair = isOwnPair;
         supply = new RequestSupply(spec);
         services = spec.services();
         this.faults = faults;
-        survey = new RequestSurvey(supply);
+        survey = new RequestSurvey(supply, wholeOperations);
         confirmations = new Confirmations(list, interferences);
         if (!survey.isOver()) {
             list.awaitSurvey(Kind.RACE, Kind.RETRY);
@@ -96,13 +113,23 @@ public final class SerialSearch {
         return new SplittableRandom(pair.hashCode()).nextInt(shards);
     }
 
-    public boolean awaitsSurvey() {
+    private boolean awaitsSurvey() {
         return !survey.isOver();
+    }
+
+    /// Whether the survey has shown which requests cannot be compared.
+    public boolean knowsRequests() {
+        return survey.hasTriedIdleRequests();
     }
 
     /// Whether it has something to hand out now.
     public boolean hasTurn() {
         return !ready.isEmpty() || (awaitsSurvey() && !isSurveying) || due().findAny().isPresent();
+    }
+
+    /// Whether a try of the survey has been handed out, and its result has not come yet.
+    public boolean isSurveying() {
+        return isSurveying;
     }
 
     /// Whether the results of its turns may give it more.
@@ -133,7 +160,7 @@ public final class SerialSearch {
         if (!ready.isEmpty()) {
             return ready.remove();
         }
-        // The first races do not wait for the requests that need others before them.
+        // The first races do not wait for the used keys.
         if (awaitsSurvey() && !isSurveying && (screenings > 0 || due().findAny().isEmpty())) {
             isSurveying = true;
             return survey.planned().orElseThrow().turn();
@@ -142,7 +169,8 @@ public final class SerialSearch {
                 confirmations.withoutExperiment().stream()
                         .map(open -> open.anomaly().pair())
                         .collect(Collectors.toSet());
-        Kind preferred = TURNS.get(screenings++ % TURNS.size());
+        Kind preferred = TURNS.get(nextTurn++ % TURNS.size());
+        screenings++;
         List<ListedExperiment> queue =
                 due().sorted(
                                 Comparator.comparing(ListedExperiment::hasResult)
@@ -223,7 +251,7 @@ public final class SerialSearch {
 
     /// About how many tries the pending experiments need.
     public int remainingTries() {
-        int tries = 0;
+        int tries = survey.remainingTries();
         for (Kind kind : Set.copyOf(TURNS)) {
             List<ListedExperiment> pending =
                     interferences.keySet().stream()
@@ -290,7 +318,7 @@ public final class SerialSearch {
         }
         list.endSurvey(Kind.RACE, Kind.RETRY);
         for (SerialCheck.Request request : supply.check.requests()) {
-            list.replace(request.name());
+            list.removePlaceholder(request.name());
             survey.whyNotCompared(request)
                     .ifPresent(why -> {
                         list.add(
@@ -307,16 +335,28 @@ public final class SerialSearch {
                         survey,
                         new Holds(services, supply.settleNanos()),
                         new Interruptions(services, faults, supply.settleNanos()));
+        int listed = interferences.size();
         pairings.all().stream()
                 .filter(interference -> isOwnPair.test(interference.nameForShards()))
                 .forEach(this::add);
-        pairings.uninterrupted().forEach(request -> list.remark(Topic.NOT_INTERRUPTED, request));
-        if (survey.isOver()) {
-            remarkOnGaps(pairings.independentPairs());
+        if (interferences.size() > listed) {
+            nextTurn = 0;
+        }
+        if (knowsRequests()) {
+            noteUnpairedRequests();
+        }
+        untried = pairings.untried();
+        list.setUntried(untried.remarks(seenWrites));
+    }
+
+    /// Takes the writes of any try, also of one without serial episodes.
+    public void noteWrites(List<Step.Name> writes) {
+        if (seenWrites.addAll(writes) && untried != null) {
+            list.setUntried(untried.remarks(seenWrites));
         }
     }
 
-    private void remarkOnGaps(long independentPairs) {
+    private void noteUnpairedRequests() {
         List<SerialCheck.Request> raced =
                 survey.rivals().stream().map(RequestSurvey.Surveyed::request).toList();
         supply.check.requests().stream()
@@ -328,23 +368,6 @@ public final class SerialSearch {
                         list.remark(
                                 Topic.NOTE,
                                 request.name() + " changes nothing, and was not paired"));
-        survey.rivals().stream()
-                .filter(one -> one.trace().hasOccasionalWrites())
-                .forEach(one ->
-                        list.remark(
-                                Topic.LEFT_OUT,
-                                "holds at the writes that %s makes only sometimes"
-                                        .formatted(one.request().name())));
-        if (independentPairs > 0) {
-            list.remark(
-                    Topic.LEFT_OUT,
-                    "races of %s without common data"
-                            .formatted(Plural.plain(independentPairs, "pair")));
-        }
-        if (!supply.check.starts().isEmpty()) {
-            list.remark(Topic.LEFT_OUT, "races of operations with  at: start");
-        }
-        list.remark(Topic.LEFT_OUT, "races between the starts of services");
     }
 
     private void add(Interference interference) {

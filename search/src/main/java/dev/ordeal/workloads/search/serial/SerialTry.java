@@ -219,6 +219,14 @@ final class SerialTry {
                 episode -> episode.withBefore(inTurn(episode, requests)));
     }
 
+    /// Adds episodes that are not those of the serial check, at the beginning of a try. They read nothing, so the first key is read again
+    /// and takes the rows and the effects at stubs that they leave. The warm-up after that follows a complete read, as a reference must.
+    void addWholeOperations(List<Episode> others) {
+        episodes.addAll(others);
+        episodes.add(episodes.getFirst().withBefore(List.of()));
+        addWarmUp(List.of());
+    }
+
     void addReferences(List<Sequence> sequences) {
         for (Sequence sequence : distinct(sequences.stream())) {
             String key =

@@ -7,13 +7,12 @@ import dev.ordeal.virtual.protocol.Access;
 import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.search.trace.RequestTrace;
 import dev.ordeal.workloads.search.trace.Role;
-import dev.ordeal.workloads.search.trace.RunTrace;
 import dev.ordeal.workloads.search.trace.Step;
+import dev.ordeal.workloads.search.trace.SurveyTraces;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -26,29 +25,24 @@ import java.util.stream.Stream;
 /// @param crashes after these, a part of its work is done
 /// @param writes whether it may change data
 /// @param nanos how long it takes
-/// @param footprint missing in the journals of 0.3.0
-/// @param hasOccasionalWrites whether only some of its references make a write, which therefore gets no hold
+/// @param writeNames its decoded writes and those of its job, including the call with which a proxy passes it on
 public record StrikePoints(
         List<Point> holds,
         List<Point> crashes,
         boolean writes,
         long nanos,
         Footprint footprint,
-        boolean hasOccasionalWrites)
+        List<Step.Name> writeNames)
         implements Serializable {
     /// For a request that came after its run had stopped keeping events.
     static final StrikePoints UNTRACED =
-            new StrikePoints(List.of(), List.of(), true, 0, Footprint.NONE, false);
+            new StrikePoints(List.of(), List.of(), true, 0, Footprint.NONE, List.of());
 
     private static final int HOLDS_PER_RANK = 12;
     private static final int CRASHES_PER_RANK = 6;
 
     /// Most disk events of a request are alike.
     private static final int DISK_EVENTS_PER_RANK = 4;
-
-    public StrikePoints {
-        footprint = Objects.requireNonNullElse(footprint, Footprint.NONE);
-    }
 
     /// A [Step] as a trigger names it.
     ///
@@ -71,89 +65,29 @@ public record StrikePoints(
         }
     }
 
-    /// @param references equal ones, whose first request is the one to trace. Only what all of them have counts, since periodic jobs
-    ///     make calls too
-    /// @param delayNanos of that request
-    /// @param isPoll whether a service takes a step while it has nothing to do
-    static StrikePoints of(
-            List<EpisodeRecord> references, long delayNanos, RunTrace run, Predicate<Step> isPoll) {
-        EpisodeRecord first = references.getFirst();
-        List<EpisodeRecord> traced =
-                references.stream().filter(one -> run.reaches(one.endNanos())).toList();
+    /// Chooses among the steps that equal references have in common, since periodic jobs make calls too.
+    static StrikePoints of(List<EpisodeRecord> references, SurveyTraces traces) {
+        List<EpisodeRecord> traced = references.stream().filter(traces::has).toList();
         if (traced.isEmpty()) {
             return UNTRACED;
         }
         List<RequestTrace> around =
+                traced.stream().flatMap(one -> traces.around(one).stream()).toList();
+        return of(
                 traced.stream()
-                        .flatMap(one ->
-                                Stream.of(
-                                        run.between(
-                                                one.beginNanos(),
-                                                one.requestsNanos() + delayNanos - 1),
-                                        run.between(one.readsNanos(), one.endNanos())))
-                        .toList();
-        List<RequestTrace> traces =
-                traced.stream()
-                        .map(one ->
-                                run.ofRequest(
-                                        one.requestsNanos() + delayNanos,
-                                        one.recoveryNanos(),
-                                        one.readsNanos() - 1))
-                        .map(trace -> trace.keeping(isOfJob(trace).and(isPoll).negate()))
-                        .toList();
-        RequestTrace common =
-                traces.stream().reduce((kept, other) -> kept.keeping(other::has)).orElseThrow();
-        StrikePoints points =
-                of(
-                        common,
-                        step -> around.stream().allMatch(other -> other.has(step)),
-                        first.recoveryNanos() - first.requestsNanos() - delayNanos);
-        boolean hasOccasionalWrites =
-                traces.stream()
-                        .anyMatch(trace ->
-                                trace.steps().stream()
-                                        .filter(isOfJob(trace).negate())
-                                        .anyMatch(step ->
-                                                step.isCall()
-                                                        && step.isDecodedCall()
-                                                        && step.role().isEffect()
-                                                        && !common.has(step)));
-        return new StrikePoints(
-                points.holds,
-                points.crashes,
-                points.writes,
-                points.nanos,
-                points.footprint,
-                hasOccasionalWrites);
-    }
-
-    /// A worker is neither called nor does it answer the client. It may begin its job before the answer has arrived.
-    private static Predicate<Step> isOfJob(RequestTrace trace) {
-        Set<String> answering =
-                trace.steps().stream()
-                        .filter(step -> step.kind() == Step.Kind.ANSWER)
-                        .map(Step::service)
-                        .collect(Collectors.toSet());
-        Set<String> called =
-                trace.steps().stream()
-                        .filter(Step::isCall)
-                        .map(Step::peer)
-                        .collect(Collectors.toSet());
-        return step ->
-                trace.isLate(step)
-                        || (step.isCall()
-                                && !answering.isEmpty()
-                                && !answering.contains(step.service())
-                                && !called.contains(step.service()));
+                        .map(traces::of)
+                        .reduce((kept, other) -> kept.keeping(other::has))
+                        .orElseThrow(),
+                step -> around.stream().allMatch(other -> other.has(step)),
+                traced.getFirst().recoveryNanos() - traces.sentNanos(traced.getFirst()));
     }
 
     /// Chooses among the steps of a trace.
     ///
     /// @param isRoutine whether the requests that create and read a key have this step too
     public static StrikePoints of(RequestTrace whole, Predicate<Step> isRoutine, long nanos) {
-        Predicate<Step> isOfJob = isOfJob(whole);
-        RequestTrace trace = withoutProxy(whole, isOfJob);
-        List<Step> own = trace.steps().stream().filter(isOfJob.negate()).toList();
+        RequestTrace trace = withoutProxy(whole);
+        List<Step> own = trace.steps().stream().filter(step -> !trace.isOfJob(step)).toList();
         List<Step> calls = own.stream().filter(Step::isCall).toList();
         List<Step> effects = calls.stream().filter(call -> call.role().isEffect()).toList();
         List<Step> ofDisk = onOwnDisks(own);
@@ -178,25 +112,37 @@ public record StrikePoints(
                                 ranked(laterChanges(ofDisk), DISK_EVENTS_PER_RANK, 0))),
                 byRank(
                         List.of(
-                                ranked(
-                                        interruptedCalls(trace, isOfJob),
-                                        CRASHES_PER_RANK,
-                                        isPromising),
+                                ranked(interruptedCalls(trace), CRASHES_PER_RANK, isPromising),
                                 ranked(
                                         ofDisk.stream().filter(Step::endsChangeOfFiles).toList(),
                                         DISK_EVENTS_PER_RANK,
                                         0))),
                 !effects.isEmpty() || !ofDisk.isEmpty(),
                 nanos,
-                Footprint.of(trace, isOfJob, ofDisk),
-                false);
+                Footprint.of(trace, ofDisk),
+                whole.steps().stream()
+                        .filter(Step::isDecodedWrite)
+                        .map(Step::name)
+                        .distinct()
+                        .toList());
     }
 
-    /// A proxy makes one call, which passes the request itself on. Nothing has happened yet at that call.
-    private static RequestTrace withoutProxy(RequestTrace trace, Predicate<Step> isOfJob) {
+    /// Tells the paths of one request apart. Two paths are the same if they have the same calls and holds, and their jobs the same writes,
+    /// so a loop that only reads more rows makes no new one.
+    Set<?> path() {
+        return Stream.<Stream<?>>of(
+                        holds.stream().map(point -> point.ranked(0)),
+                        footprint.own().stream().map(Footprint.Call::name),
+                        writeNames.stream())
+                .flatMap(part -> part)
+                .collect(Collectors.toSet());
+    }
+
+    /// Leaves out the call of a proxy. A proxy makes one call, which passes the request itself on. Nothing has happened yet at that call.
+    private static RequestTrace withoutProxy(RequestTrace trace) {
         List<Step> calls =
                 trace.steps().stream()
-                        .filter(step -> step.isCall() && !isOfJob.test(step))
+                        .filter(step -> step.isCall() && !trace.isOfJob(step))
                         .toList();
         if (calls.isEmpty()) {
             return trace;
@@ -249,19 +195,23 @@ public record StrikePoints(
         return access.mayWrite() && !access.writes().contains(Access.ANY);
     }
 
-    /// After the last effect of the request itself, nothing is left to do. A job in the background may still be handed out again.
-    private static List<Step> interruptedCalls(RequestTrace trace, Predicate<Step> isOfJob) {
+    /// Returns the effects after which a crash leaves work undone: all but the last one of the request itself. Those of its job all count,
+    /// since a job may be handed out again.
+    private static List<Step> interruptedCalls(RequestTrace trace) {
         List<Step> effects =
                 trace.steps().stream()
                         .filter(step ->
                                 step.isCall()
                                         && (step.access().commits() || step.role() == Role.WRITE))
                         .collect(Collectors.toCollection(ArrayList::new));
-        effects.reversed().stream().filter(isOfJob.negate()).findFirst().ifPresent(effects::remove);
+        effects.reversed().stream()
+                .filter(step -> !trace.isOfJob(step))
+                .findFirst()
+                .ifPresent(effects::remove);
         return effects;
     }
 
-    /// A database has disk events of its own, but the race is in its caller.
+    /// Returns the disk events of services that keep their own files. Database servers are left out, since their callers are held instead.
     private static List<Step> onOwnDisks(List<Step> steps) {
         Set<String> stores =
                 steps.stream()

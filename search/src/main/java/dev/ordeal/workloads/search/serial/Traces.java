@@ -1,12 +1,14 @@
 package dev.ordeal.workloads.search.serial;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.search.serial.Footprint.Call;
-import dev.ordeal.workloads.search.trace.Role;
 import dev.ordeal.workloads.search.trace.RunTrace;
 import dev.ordeal.workloads.search.trace.Step;
+import dev.ordeal.workloads.search.trace.SurveyTraces;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,8 +27,13 @@ record Traces(Map<String, StrikePoints> requests, OtherJobs otherJobs) {
     ///
     /// @param ofStart the job that follows the creation of a key
     /// @param slow the first occurrence of each write that was made while no request was open, and that no other job is known to make
-    record OtherJobs(Footprint ofStart, List<Call> slow) implements Serializable {
-        static final OtherJobs NONE = new OtherJobs(Footprint.NONE, List.of());
+    /// @param writeNames the writes that create a key, and all those that were made while no request was open
+    record OtherJobs(
+            Footprint ofStart,
+            List<Call> slow,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Step.Name> writeNames)
+            implements Serializable {
+        static final OtherJobs NONE = new OtherJobs(Footprint.NONE, List.of(), List.of());
     }
 
     /// @param planned the episodes of the plan
@@ -45,51 +51,40 @@ record Traces(Map<String, StrikePoints> requests, OtherJobs otherJobs) {
                                         LinkedHashMap::new,
                                         Collectors.toList()));
         List<EpisodeRecord> idle = references.getOrDefault(List.of(), List.of());
-        Predicate<Step> isPoll = polls(idle, run);
+        SurveyTraces traces = new SurveyTraces(planned, idle, run);
         Map<String, StrikePoints> requests = new LinkedHashMap<>();
         for (List<EpisodeRecord> equal : references.values()) {
-            Episode.Request traced = planned.get(equal.getFirst().number()).first();
-            if (traced != null) {
-                requests.put(
-                        equal.getFirst().key(),
-                        StrikePoints.of(equal, traced.delayNanos(), run, isPoll));
+            if (planned.get(equal.getFirst().number()).first() != null) {
+                requests.put(equal.getFirst().key(), StrikePoints.of(equal, traces));
             }
         }
         Footprint ofStart =
-                idle.isEmpty() ? Footprint.NONE : StrikePoints.of(idle, 0, run, isPoll).footprint();
-        Set<List<String>> known =
+                idle.isEmpty() ? Footprint.NONE : StrikePoints.of(idle, traces).footprint();
+        Set<Step.Name> known =
                 Stream.concat(
                                 Stream.of(ofStart),
                                 requests.values().stream().map(StrikePoints::footprint))
                         .flatMap(footprint -> footprint.job().stream())
                         .map(Call::name)
                         .collect(Collectors.toCollection(HashSet::new));
+        List<Step> unasked = writesInPauses(records, run);
         List<Call> slow = new ArrayList<>();
-        for (Call write : writesInPauses(records, run)) {
-            if (known.add(write.name())) {
-                slow.add(write);
+        for (Step write : unasked) {
+            if (write.nth() == 1 && write.role().isEffect() && known.add(write.name())) {
+                slow.add(Call.of(write, List.of()));
             }
         }
-        return new Traces(requests, new OtherJobs(ofStart, slow));
-    }
-
-    /// What still happens in the second half of a pause after the mere creation of a key.
-    private static Predicate<Step> polls(List<EpisodeRecord> idle, RunTrace run) {
-        Set<List<String>> names =
+        Stream<Step> ofOpenings =
                 idle.stream()
                         .flatMap(one ->
-                                run
-                                        .between(
-                                                (one.recoveryNanos() + one.readsNanos()) / 2,
-                                                one.readsNanos() - 1)
-                                        .steps()
-                                        .stream())
-                        .map(step -> List.of(step.service(), step.event()))
-                        .collect(Collectors.toSet());
-        return step -> names.contains(List.of(step.service(), step.event()));
+                                run.between(one.beginNanos(), one.requestsNanos()).steps().stream())
+                        .filter(Step::isDecodedWrite);
+        List<Step.Name> writeNames =
+                Stream.concat(ofOpenings, unasked.stream()).map(Step::name).distinct().toList();
+        return new Traces(requests, new OtherJobs(ofStart, slow, writeNames));
     }
 
-    private static List<Call> writesInPauses(List<EpisodeRecord> records, RunTrace run) {
+    private static List<Step> writesInPauses(List<EpisodeRecord> records, RunTrace run) {
         return records.stream()
                 .filter(ran ->
                         List.of(Purpose.REFERENCE.label(), Purpose.LATE_READS.label())
@@ -97,10 +92,7 @@ record Traces(Map<String, StrikePoints> requests, OtherJobs otherJobs) {
                 .filter(ran -> ran.readsNanos() > ran.recoveryNanos())
                 .flatMap(ran ->
                         run.between(ran.recoveryNanos() + 1, ran.readsNanos() - 1).steps().stream())
-                .filter(step -> step.isCall() && step.isDecodedCall() && step.nth() == 1)
-                .filter(step ->
-                        step.role() == Role.WRITE || step.role() == Role.FIRST_IN_TRANSACTION)
-                .map(step -> Call.of(step, List.of()))
+                .filter(Step::isDecodedWrite)
                 .toList();
     }
 }

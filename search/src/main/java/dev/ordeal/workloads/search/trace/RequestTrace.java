@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.search.trace;
 
 import dev.ordeal.nemesis.fault.Trigger;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,11 +15,35 @@ public final class RequestTrace {
     private final Set<Step.Id> ids;
     private final long answeredNanos;
 
+    /// The services that answer the client, and those that they call before that. Empty if no answer was seen.
+    private final Set<String> serving;
+
     RequestTrace(List<Step> withNoise, long answeredNanos) {
+        this(withNoise, answeredNanos, serving(withNoise, answeredNanos));
+    }
+
+    private RequestTrace(List<Step> withNoise, long answeredNanos, Set<String> serving) {
+        this.serving = serving;
         this.withNoise = withNoise;
         this.answeredNanos = answeredNanos;
         steps = withNoise.stream().filter(step -> step.kind() != Step.Kind.NOISE).toList();
         ids = steps.stream().map(Step::id).collect(Collectors.toSet());
+    }
+
+    private static Set<String> serving(List<Step> steps, long answeredNanos) {
+        Set<String> serving =
+                steps.stream()
+                        .filter(step -> step.kind() == Step.Kind.ANSWER)
+                        .map(Step::service)
+                        .collect(Collectors.toCollection(HashSet::new));
+        for (Step step : steps) {
+            if (step.isCall()
+                    && step.nanos() <= answeredNanos
+                    && serving.contains(step.service())) {
+                serving.add(step.peer());
+            }
+        }
+        return serving;
     }
 
     public List<Step> steps() {
@@ -44,9 +69,19 @@ public final class RequestTrace {
         return lateNanos(step) > 0;
     }
 
+    /// Whether a step is the call of a worker: a service that the request does not wait for.
+    public boolean isOfWorker(Step step) {
+        return step.isCall() && !serving.isEmpty() && !serving.contains(step.service());
+    }
+
+    /// Whether a step is background work. A worker may begin its job before the answer has arrived.
+    public boolean isOfJob(Step step) {
+        return isLate(step) || isOfWorker(step);
+    }
+
     /// The remaining steps keep their numbers.
     public RequestTrace keeping(Predicate<Step> isKept) {
-        return new RequestTrace(withNoise.stream().filter(isKept).toList(), answeredNanos);
+        return new RequestTrace(withNoise.stream().filter(isKept).toList(), answeredNanos, serving);
     }
 
     /// The step at which a trigger fires, in a trace [of its nodes][RunTrace#at].

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.search.trace;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.virtual.protocol.Access;
 import dev.ordeal.virtual.world.Event;
+import java.io.Serializable;
 import java.util.regex.Pattern;
 
 /// One thing that a service does for a request.
@@ -36,6 +37,13 @@ public record Step(
     /// What equal requests have in common.
     public record Id(String service, String event, int nth) {}
 
+    /// What all occurrences of an event in one service have in common. A journal stores these components.
+    public record Name(String service, String event) implements Serializable {}
+
+    public Name name() {
+        return new Name(service, event);
+    }
+
     public Id id() {
         return new Id(service, event, nth);
     }
@@ -59,6 +67,11 @@ public record Step(
 
     public boolean isDecodedCall() {
         return event.startsWith(Event.CALL + " ");
+    }
+
+    /// Whether it is a decoded call that writes. A commit only ends such calls.
+    public boolean isDecodedWrite() {
+        return isCall() && isDecodedCall() && role != Role.READ && role != Role.COMMIT;
     }
 
     public boolean isHttpCall() {

@@ -11,6 +11,7 @@ import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
+import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.application.EpisodeResults;
 import dev.ordeal.workloads.search.application.EventPoint;
 import dev.ordeal.workloads.search.application.Measurements;
@@ -199,7 +200,8 @@ final class AccountingTest {
                             plans.tries() == 0 ? PROFILE : null,
                             new EpisodeResults(episodes.size(), reached, ""),
                             lesson,
-                            null);
+                            null,
+                            List.of());
             Observation seen =
                     new Observation(
                             ExitCode.VALID,
@@ -477,6 +479,45 @@ final class AccountingTest {
         assertThat(later.unevaluatedChecks()).isEmpty();
         assertThat(later.of(Kind.RACE)).hasSize(RACES).noneMatch(ListedExperiment::hasResult);
         assertThat(night(1, 0).account()).isEqualTo(later);
+    }
+
+    /// The lines of 0.4.0 have no version, and its tries had other experiments.
+    @Test
+    void aJournalOfVersion4KeepsItsFindingsAndPassesNothing() throws IOException {
+        behaviours.put(
+                List.of("bid + bid", ModelService.WRITES.getFirst()), Behaviour.LOSES_UPDATE);
+        assertThat(night(1, 6).account().of(Kind.RACE)).anyMatch(ListedExperiment::hasResult);
+        Path lines = directory.resolve("search-1/tries.jsonl");
+        Files.writeString(lines, Files.readString(lines).replace(",\"formatVersion\":5", ""));
+
+        Account resumed = night(1, 2).account();
+
+        assertThat(resumed.anomalies(Status.CONFIRMED))
+                .singleElement()
+                .matches(seen -> seen.anomaly().pair().equals("bid + bid"));
+        assertThat(resumed.of(Kind.RACE)).hasSize(RACES).noneMatch(ListedExperiment::hasResult);
+        assertThat(night(1, 0).account()).isEqualTo(resumed);
+    }
+
+    @Test
+    void withoutChecksOfTheUserOneTrySurveysForTheFirstPassAndForTheRaces() throws IOException {
+        Path description = directory.resolve("ordeal.yaml");
+        Files.writeString(
+                description,
+                Files.readString(description).replaceAll("checks: .*", "name: unchecked"));
+        RunSpec calm =
+                Specs.ofOperations(Files.copy(description, directory.resolve("unchecked.yaml")), 2);
+        spec = calm.with(Space.defaultFaults(calm));
+
+        Account account = night(1, 1).account();
+
+        assertThat(account.unlisted()).isEmpty();
+        assertThat(account.of(Kind.RACE)).hasSize(RACES);
+        assertThat(account.of(Kind.FAULT)).isNotEmpty();
+        assertThat(account.remarksOn(Account.Topic.LEFT_OUT))
+                .contains("requests on a key that was changed by bid, buy, like, pay, tag");
+        assertThat(night(2, 3).account().remarksOn(Account.Topic.LEFT_OUT))
+                .noneMatch(gap -> gap.contains("changed by"));
     }
 
     @Test

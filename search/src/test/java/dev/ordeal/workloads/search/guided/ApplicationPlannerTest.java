@@ -102,7 +102,8 @@ final class ApplicationPlannerTest {
                                 null,
                                 EpisodeResults.NONE,
                                 null,
-                                null);
+                                null,
+                                List.of());
                 search.learn(
                         search.delta(new Observation(result, "", "", 1, 0, Map.of(), measured)));
             }

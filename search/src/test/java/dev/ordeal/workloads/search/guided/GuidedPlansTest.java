@@ -279,7 +279,8 @@ final class GuidedPlansTest {
                         null,
                         null,
                         null,
-                        List.of("kill all", "partition one"));
+                        List.of("kill all", "partition one"),
+                        List.of());
         search.learn(
                 search.delta(new Observation(ExitCode.VALID, "", "", 1, 0, Map.of(), measured)));
 

@@ -15,12 +15,32 @@ import org.jspecify.annotations.Nullable;
 
 /// Tries every interleaving of a [TinyService] with one preemption, and every crash point, and judges each by the manual's definition. It
 /// shares no code with the planner or the check.
-record BruteForce(TinyService service) {
+///
+/// @param past the requests that the key has had before
+record BruteForce(TinyService service, List<String> past) {
     /// The statuses of the requests in the order of the pair, and what the read shows in the end.
     private record Ending(List<Integer> statuses, Map<String, Long> data) {
         List<Boolean> successes() {
             return statuses.stream().map(status -> status == 200).toList();
         }
+    }
+
+    /// The names of all tests that are wrong on a key that one request has changed.
+    static Set<String> wrongOnUsedKeys(TinyService service) {
+        Set<String> wrong = new TreeSet<>();
+        TinyService.CHANGES.forEach(
+                change -> wrong.addAll(new BruteForce(service, List.of(change)).wrong()));
+        return wrong;
+    }
+
+    private TinyMachine prepared() {
+        TinyMachine machine = new TinyMachine(service);
+        for (String request : past) {
+            machine.start(request);
+            finish(machine);
+        }
+        machine.tasks.clear();
+        return machine;
     }
 
     /// The names of all tests that are wrong.
@@ -65,7 +85,7 @@ record BruteForce(TinyService service) {
     }
 
     private Stream<Point> preemptions(String request) {
-        TinyMachine machine = new TinyMachine(service);
+        TinyMachine machine = prepared();
         machine.start(request);
         finish(machine);
         return machine.tasks.stream()
@@ -87,7 +107,7 @@ record BruteForce(TinyService service) {
     }
 
     private Ending inTurn(String... requests) {
-        TinyMachine machine = new TinyMachine(service);
+        TinyMachine machine = prepared();
         List<Task> tasks = new ArrayList<>();
         for (String request : requests) {
             tasks.add(machine.start(request));
@@ -97,7 +117,7 @@ record BruteForce(TinyService service) {
     }
 
     private Ending race(String held, Point point, @Nullable String rival) {
-        TinyMachine machine = new TinyMachine(service);
+        TinyMachine machine = prepared();
         List<Task> tasks = new ArrayList<>(List.of(machine.start(held)));
         Optional<Task> stopped = machine.runUntil(point, true);
         stopped.ifPresent(task -> task.isHeld = true);
@@ -146,7 +166,7 @@ record BruteForce(TinyService service) {
 
     /// The job of the first request may come after the second one, unless it then puts back a value that this one has replaced.
     private Stream<Ending> withLateJob(String first, String second) {
-        TinyMachine machine = new TinyMachine(service);
+        TinyMachine machine = prepared();
         List<Task> tasks = new ArrayList<>();
         for (String request : List.of(first, second)) {
             tasks.add(machine.start(request));
@@ -170,7 +190,7 @@ record BruteForce(TinyService service) {
 
     /// A request is read and retried after its crash. One whose job crashes has been acknowledged.
     private boolean isWrongAfterCrash(String request, Point point) {
-        TinyMachine machine = new TinyMachine(service);
+        TinyMachine machine = prepared();
         Task first = machine.start(request);
         Optional<Task> stopped = machine.runUntil(point, true);
         machine.crash(stopped.orElseGet(() -> point.isInJob ? machine.tasks.getLast() : first));

@@ -47,10 +47,15 @@ final class GeneratedSearchTest {
         List<Fault> crashes = Tolerance.parse("kill:api,kill:worker", spec);
         List<String> disagreements = new ArrayList<>();
         Set<String> everWrong = new TreeSet<>();
+        Set<String> onlyOnUsedKeys = new TreeSet<>();
         int passed = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             TinyService service = TinyService.of(seed);
-            Set<String> wrong = new BruteForce(service).wrong();
+            Set<String> wrong = new BruteForce(service, List.of()).wrong();
+            Set<String> onUsedKeys = BruteForce.wrongOnUsedKeys(service);
+            onUsedKeys.removeAll(wrong);
+            wrong.addAll(onUsedKeys);
+            onlyOnUsedKeys.addAll(onUsedKeys);
             SerialSummary summary = search(service, spec, crashes);
             Set<String> missed = new TreeSet<>(wrong);
             missed.removeAll(summary.violated());
@@ -77,12 +82,13 @@ final class GeneratedSearchTest {
 
         assertThat(disagreements).isEmpty();
         assertThat(everWrong).contains("buy + pay", "pay + pay", "buy + item", "interrupted buy");
+        assertThat(onlyOnUsedKeys).contains("buy + buy", "pay + pay");
         assertThat(passed).isGreaterThan(2 * SEEDS);
     }
 
     private static SerialSummary search(TinyService service, RunSpec spec, List<Fault> faults) {
         ExperimentList list = new ExperimentList(EarlierSearches.NONE, List.of());
-        SerialSearch search = new SerialSearch(spec, faults, pair -> true, list);
+        SerialSearch search = new SerialSearch(spec, faults, pair -> true, list, List.of());
         while (search.hasTurn()) {
             SerialSearch.Turn turn = search.takeTurn();
             search.learn(turn, TinyRun.of(service, spec, turn.episodes()));

@@ -10,6 +10,7 @@ import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.guided.Space;
+import dev.ordeal.workloads.search.trace.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,12 +113,18 @@ public final class ModelService {
                 new SerialLesson.Sample(
                         new SerialHistory.Effect(List.of("item"), false, true, ""),
                         new StrikePoints(
-                                holds, holds.subList(0, 1), true, 1, Footprint.NONE, false),
+                                holds,
+                                holds.subList(0, 1),
+                                true,
+                                1,
+                                Footprint.NONE,
+                                WRITES.stream().map(call -> new Step.Name("api", call)).toList()),
                         List.of());
         return new SerialLesson(
                 "",
                 List.of(),
                 episodes.stream()
+                        .filter(episode -> has(Purpose.REFERENCE, episode))
                         .filter(episode -> episode.first() != null && !hit(episode).equals("item"))
                         .collect(Collectors.toMap(Episode::key, episode -> sample)),
                 Map.of(),

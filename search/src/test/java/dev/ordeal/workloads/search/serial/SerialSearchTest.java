@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.search.Specs;
+import dev.ordeal.workloads.search.experiment.Account;
 import dev.ordeal.workloads.search.experiment.EarlierSearches;
 import dev.ordeal.workloads.search.experiment.ExperimentList;
 import dev.ordeal.workloads.search.experiment.Sighting;
 import dev.ordeal.workloads.search.serial.ModelService.Behaviour;
+import dev.ordeal.workloads.search.trace.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +54,8 @@ final class SerialSearchTest {
                         ModelService.describe(directory, List.of("like", "tag")),
                         List.of(),
                         pair -> true,
-                        list);
+                        list,
+                        List.of());
         while (search.hasTurn()) {
             SerialSearch.Turn turn = search.takeTurn();
             search.learn(turn, service.run(turn.episodes()));
@@ -171,7 +174,8 @@ final class SerialSearchTest {
                         ModelService.describe(directory, List.of("like")),
                         List.of(),
                         pair -> true,
-                        list);
+                        list,
+                        List.of());
 
         search.learn(search.takeTurn(), SerialLesson.NONE);
         SerialSearch.Turn again = search.takeTurn();
@@ -179,6 +183,29 @@ final class SerialSearchTest {
 
         assertThat(again.experiments()).isEmpty();
         assertThat(SerialSummary.of(list.account()).notReached()).contains(LIKES);
+    }
+
+    @Test
+    void aWriteThatOnlyALaterTryShowsIsNamedAsNotTried() throws IOException {
+        ExperimentList list = new ExperimentList(earlier, List.of());
+        SerialSearch search =
+                new SerialSearch(
+                        ModelService.describe(directory, List.of("like")),
+                        List.of(),
+                        pair -> true,
+                        list,
+                        List.of());
+        SerialSearch.Turn survey = search.takeTurn();
+        search.learn(survey, service.run(survey.episodes()));
+
+        search.noteWrites(
+                List.of(
+                        new Step.Name("api", ModelService.WRITES.getFirst()),
+                        new Step.Name("api", "call INSERT badges")));
+
+        assertThat(list.account().remarksOn(Account.Topic.LEFT_OUT))
+                .contains(
+                        "races at writes that are made only sometimes: \"call INSERT badges\" of api");
     }
 
     @Test
@@ -191,7 +218,8 @@ final class SerialSearchTest {
                         ModelService.describe(directory, List.of("like")),
                         List.of(),
                         pair -> true,
-                        list);
+                        list,
+                        List.of());
 
         search.learn(search.takeTurn(), SerialLesson.NONE.withProblem(""));
 
@@ -217,7 +245,8 @@ final class SerialSearchTest {
                                 1),
                         List.of(),
                         "buy#2 + buy#2"::equals,
-                        new ExperimentList(earlier, List.of()));
+                        new ExperimentList(earlier, List.of()),
+                        List.of());
         SerialSearch.Turn survey = search.takeTurn();
         // When the survey repeats the flow, the second checkout is refused.
         Map<String, Integer> successes =

@@ -83,6 +83,8 @@ final class TinyMachine {
             case STORE -> cells.put(cell, task.register + 1);
             case INCREMENT -> cells.put(cell, value + 1);
             case INSERT -> task.status = cells.putIfAbsent(cell, 1L) == null ? 200 : 500;
+            case CREATE -> task.next += cells.putIfAbsent(cell, 1L) == null ? 2 : 0;
+            case IF_SET -> task.next += value == 0 ? 2 : 0;
             case LOCK -> lockOwner = task;
             case LOOK_UP -> {
                 task.register = Objects.requireNonNullElse(cached, 0L);

@@ -34,6 +34,10 @@ record TinyService(Map<String, List<Instruction>> programs) {
         /// Sets a cell that is 0, and otherwise fails with a server error.
         INSERT(CallEffect.WRITE),
 
+        /// Sets a cell that is 0, and then skips the next two instructions.
+        CREATE(CallEffect.WRITE),
+        /// Loads the cell. If it is 0, the next two instructions are skipped.
+        IF_SET(CallEffect.READ),
         /// The lock also ends with its thread.
         LOCK(CallEffect.WRITE),
 
@@ -63,7 +67,7 @@ record TinyService(Map<String, List<Instruction>> programs) {
         boolean hasJob = random.nextInt(3) == 0;
         Map<String, List<Instruction>> programs = new TreeMap<>();
         for (String name : Stream.concat(CHANGES.stream(), Stream.of(JOB)).toList()) {
-            List<Instruction> program = new ArrayList<>(change(random, name.equals(JOB) ? 2 : 4));
+            List<Instruction> program = new ArrayList<>(change(random, name.equals(JOB) ? 2 : 6));
             if (random.nextInt(4) == 0) {
                 program.addAll(change(random, 2));
             }
@@ -107,6 +111,17 @@ record TinyService(Map<String, List<Instruction>> programs) {
                     List.of(
                             new Instruction(Action.REQUIRE_ZERO, source),
                             new Instruction(Action.INCREMENT, target));
+            // These two take their other path only on a used key.
+            case 3 ->
+                    List.of(
+                            new Instruction(Action.CREATE, target),
+                            new Instruction(Action.LOAD, target),
+                            new Instruction(Action.STORE, target));
+            case 4 ->
+                    List.of(
+                            new Instruction(Action.IF_SET, source),
+                            new Instruction(Action.LOAD, target),
+                            new Instruction(Action.STORE, target));
             default ->
                     List.of(
                             new Instruction(Action.IF_ZERO, target),
