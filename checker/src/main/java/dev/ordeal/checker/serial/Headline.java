@@ -83,10 +83,12 @@ record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells ce
         if (pair.isRace()) {
             return serial.size() > 1 ? "One at a time" : "If both succeed one at a time";
         }
-        if (pair.purpose() == Purpose.REPEAT) {
-            return "After one copy";
-        }
-        return pair.purpose() == Purpose.WITH_JOB ? "Without the delay" : "Without the fault";
+        return switch (pair.purpose()) {
+            case REPEAT -> "After one copy";
+            case WITH_JOB -> "Without the delay";
+            case ALL_WORKERS -> "With only one worker";
+            default -> "Without the fault";
+        };
     }
 
     /// One field that differs from both results, or else one for each. None if the data equals one of them.

@@ -90,7 +90,12 @@ record Pair(
     List<String> headings() {
         if (countsOnce()) {
             return List.of(
-                    a.name() + (purpose == Purpose.REPEAT ? " once" : " undisturbed"),
+                    a.name()
+                            + switch (purpose) {
+                                case REPEAT -> " once";
+                                case ALL_WORKERS -> " with one worker";
+                                default -> " undisturbed";
+                            },
                     "what happened");
         }
         if (isRetry()) {

@@ -133,7 +133,7 @@ final class PairJudge {
     }
 
     private static boolean tookEffect(KeyHistory test) {
-        return test.purpose() == Purpose.REPEAT
+        return test.purpose().isUndisturbed()
                 || (test.wasStruck() && (test.purpose() != Purpose.RACE || overlaps(test)));
     }
 

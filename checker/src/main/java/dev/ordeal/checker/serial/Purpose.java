@@ -26,6 +26,8 @@ public enum Purpose {
     /// A single request overlaps a background job, because one of them is held.
     WITH_JOB,
 
+    /// A single request with all workers of a service running. Its references and controls have only one of them.
+    ALL_WORKERS,
     /// A request that promises to be idempotent is sent twice, one copy after the other.
     REPEAT,
 
@@ -65,11 +67,16 @@ public enum Purpose {
 
     /// Whether a request overlaps another one, or a job.
     public boolean overlaps() {
-        return isRace() || this == WITH_JOB;
+        return isRace() || this == WITH_JOB || this == ALL_WORKERS;
     }
 
     public boolean hasSingleRequest() {
-        return this == WITH_JOB || this == FAULT || this == STORE_CRASH;
+        return this == WITH_JOB || this == ALL_WORKERS || this == FAULT || this == STORE_CRASH;
+    }
+
+    /// Whether such a test needs no fault.
+    public boolean isUndisturbed() {
+        return this == REPEAT || this == ALL_WORKERS;
     }
 
     /// Whether its fault may leave work for a recovery, which can take much longer than other late work.

@@ -188,7 +188,7 @@ public record SerialCheck(
         return switch (purpose) {
             case RACE, JOB_RACE -> pairName(a, b);
             case RETRY, FAULT -> retryName(a);
-            case WITH_JOB -> a + " + background job";
+            case WITH_JOB, ALL_WORKERS -> a + " + background job";
             case REPEAT -> "repeated " + a;
             case STORE_CRASH -> fault.replaceFirst(" \\w+", "");
             case WARM_UP, REFERENCE, CONTROL, JOB_ORDER, LATE_READS, LATE_RETRY ->

@@ -153,6 +153,21 @@ record Holds(Services services, long settleNanos) {
                 .toList();
     }
 
+    /// Compares a request with references in which only one node of a service works.
+    ///
+    /// @param isSlow whether its job may begin after `settle`
+    Interference withAllWorkers(
+            List<Request> preparation,
+            Request request,
+            StrikePoints trace,
+            String service,
+            boolean isSlow) {
+        long nanos = isSlow ? SLOW_JOB_NANOS : SECOND + 2 * settleNanos + trace.nanos();
+        Disruption oneWorker = RivalWorkers.pauseOthers(services.named(service), nanos);
+        return new Interference(
+                Pairing.withAllWorkers(preparation, request, oneWorker), false, null, 0);
+    }
+
     /// If another instance could take the same work, it gets the time to poll for it.
     private Disruption holdOfSlowJob(Point point, StrikePoints rival) {
         Disruption hold = hold(point, SLOW_JOB_NANOS, rival);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// One way to disturb a [Pairing].
 ///
 /// @param hitsB whether the request that meets the fault is the second one
-/// @param disruption null if the request is only repeated
+/// @param disruption null if the test needs no fault
 /// @param rank from 0. A search tries one rank of all requests before the next
 /// @param prerequisite the crash of a store that has to pass first, since its own loss of data would fail this one too
 record Interference(
@@ -71,8 +71,12 @@ record Interference(
                 && !(disruption.strike().fault() instanceof OutsideFault);
     }
 
-    /// `hold message`
+    /// `hold message`, or `also [worker-2]` for the workers that its references lack
     String faultName() {
+        Disruption oneWorker = pairing.further().oneWorker();
+        if (oneWorker != null) {
+            return "also " + Objects.requireNonNull(oneWorker.strike().course()).nodes();
+        }
         return disruption == null ? "no fault" : disruption.strike().fault().text();
     }
 

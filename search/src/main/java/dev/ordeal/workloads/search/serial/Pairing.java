@@ -29,8 +29,10 @@ record Pairing(
     ///
     /// @param ofJobs only in a confirmation
     /// @param hasWholeFlows whether the two are steps of flows that also run one after the other, since an earlier step has their limit
-    record FurtherOrders(List<JobOrder> ofJobs, boolean hasWholeFlows) {
-        static final FurtherOrders NONE = new FurtherOrders(List.of(), false);
+    /// @param oneWorker the pause that its references and controls have; null unless it tests [Purpose#ALL_WORKERS]
+    record FurtherOrders(
+            List<JobOrder> ofJobs, boolean hasWholeFlows, @Nullable Disruption oneWorker) {
+        static final FurtherOrders NONE = new FurtherOrders(List.of(), false, null);
     }
 
     /// Runs a job as a whole at another place than the references do.
@@ -66,6 +68,21 @@ record Pairing(
                 request,
                 List.of(),
                 FurtherOrders.NONE);
+    }
+
+    /// A request with all workers running, against references that have this pause.
+    static Pairing withAllWorkers(
+            List<Request> preparation, Request request, Disruption oneWorker) {
+        Pairing single = single(Purpose.ALL_WORKERS, preparation, request, "");
+        return new Pairing(
+                single.purpose,
+                single.name,
+                "",
+                preparation,
+                request,
+                request,
+                List.of(),
+                new FurtherOrders(List.of(), false, oneWorker));
     }
 
     static Pairing race(List<Request> preparation, Request a, Request b) {
@@ -106,7 +123,7 @@ record Pairing(
                 a,
                 b,
                 sequel,
-                new FurtherOrders(orders, further.hasWholeFlows));
+                new FurtherOrders(orders, further.hasWholeFlows, further.oneWorker));
     }
 
     Pairing withWholeFlows(boolean hasThem) {
@@ -118,7 +135,7 @@ record Pairing(
                 a,
                 b,
                 sequel,
-                new FurtherOrders(further.ofJobs, hasThem));
+                new FurtherOrders(further.ofJobs, hasThem, further.oneWorker));
     }
 
     boolean isRace() {

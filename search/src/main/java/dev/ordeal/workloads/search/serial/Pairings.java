@@ -7,6 +7,7 @@ import dev.ordeal.workloads.plan.Episode.Request;
 import dev.ordeal.workloads.search.serial.RequestSupply.Copy;
 import dev.ordeal.workloads.search.serial.RequestSurvey.Surveyed;
 import dev.ordeal.workloads.search.serial.RequestSurvey.UsedKey;
+import dev.ordeal.workloads.search.trace.Step;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -102,6 +103,11 @@ final class Pairings {
                                 paths.stream().flatMap(one -> one.trace().writeNames().stream()),
                                 survey.otherJobs().writeNames().stream())
                         .collect(Collectors.toSet()),
+                survey.rivalWorkers().stream()
+                        .filter(RivalWorkers::areThreads)
+                        .map(rivals -> rivals.write().service())
+                        .distinct()
+                        .toList(),
                 independentPairs(),
                 !supply.check.starts().isEmpty());
     }
@@ -332,8 +338,28 @@ final class Pairings {
         }
         all.addAll(holds.againstOwnJob(preparation, sent, one.trace()));
         all.addAll(againstOtherJobs(one, preparation, sent));
+        all.addAll(withAllWorkers(one, preparation, sent));
         all.addAll(interruptions.afterAcknowledgement(preparation, sent, one.trace(), routes));
         return all;
+    }
+
+    /// One for each service whose nodes were rivals in the job of this request, or in a slow job that may do its work.
+    private List<Interference> withAllWorkers(
+            Surveyed one, List<Request> preparation, Request sent) {
+        List<Footprint.Call> slow = survey.otherJobs().slow();
+        boolean mayHaveSlowJob =
+                one.sample().effect().isLate()
+                        || slow.stream().anyMatch(one.footprint()::conflictsWith);
+        return survey.rivalWorkers().stream()
+                .filter(rivals -> !rivals.areThreads())
+                .map(RivalWorkers::write)
+                .filter(write -> mayHaveSlowJob || one.trace().writeNames().contains(write))
+                .map(Step.Name::service)
+                .distinct()
+                .map(service ->
+                        holds.withAllWorkers(
+                                preparation, sent, one.trace(), service, mayHaveSlowJob))
+                .toList();
     }
 
     /// A slow job finds its work on any new key, or only after a request whose effect is late.

@@ -90,6 +90,7 @@ final class RequestSurvey {
     /// The same for those that wait for a try, and for those of the planned one.
     private final Deque<Surveyed> waitingWriters = new ArrayDeque<>();
 
+    private final Set<RivalWorkers> rivalWorkers = new LinkedHashSet<>();
     private final List<Surveyed> plannedWriters = new ArrayList<>();
     private final Set<Probe> plannedProbes = new LinkedHashSet<>();
 
@@ -234,6 +235,7 @@ final class RequestSurvey {
         List<Surveyed> found =
                 hasBegun ? learnUsedKeys(survey, lesson) : learnFirst(survey, lesson);
         hasBegun = true;
+        rivalWorkers.addAll(lesson.otherJobs().rivals());
         found.forEach(one -> {
             surveyed.put(one.request, one);
             supply.awaitJobs(one.footprint().jobNanos());
@@ -447,6 +449,10 @@ final class RequestSurvey {
     boolean worksForOtherUser(Surveyed one) {
         String key = keysOfOtherUser.get(one.request);
         return key != null && !first.successes().containsKey(key);
+    }
+
+    List<RivalWorkers> rivalWorkers() {
+        return List.copyOf(rivalWorkers);
     }
 
     Traces.OtherJobs otherJobs() {

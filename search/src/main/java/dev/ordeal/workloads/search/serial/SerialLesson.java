@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 
 /// What a try with serial episodes has shown. A journal stores these components.
 ///
-/// @param problem why not all of its episodes ran; empty if they did
+/// @param problem why not all of its episodes ran, or why its references were not serial; otherwise empty
 /// @param samples of a survey, by the key of the first reference of each sequence
 /// @param successes of a survey, by the key of each warm-up that ended in a refusal, the number of requests before that
 /// @param otherJobs of a survey; missing in the journals of 0.3.0
@@ -79,10 +79,10 @@ public record SerialLesson(
                         outcome.history(),
                         run,
                         outcome.judgement())
-                .withProblem(problem(plan, outcome, ran));
+                .orProblem(problem(plan, outcome, ran));
     }
 
-    /// @param run is only needed of a survey
+    /// @param run is only needed of a survey, and of references with a paused worker
     static SerialLesson of(
             SerialCheck check,
             List<Episode> episodes,
@@ -113,12 +113,25 @@ public record SerialLesson(
         boolean metRateLimit =
                 IntStream.range(0, history.size())
                         .anyMatch(index -> history.responses(index).status() == 429);
+        boolean pausesWorkers =
+                episodes.stream()
+                        .map(Episode::purpose)
+                        .anyMatch(Purpose.ALL_WORKERS.label()::equals);
         return new SerialLesson(
-                "", PairResult.allIn(judgement), samples, successes, otherJobs, metRateLimit);
+                pausesWorkers ? RivalWorkers.whyNotSerial(episodes, ran, run.get()).orElse("") : "",
+                PairResult.allIn(judgement),
+                samples,
+                successes,
+                otherJobs,
+                metRateLimit);
     }
 
     public SerialLesson withProblem(String other) {
         return new SerialLesson(other, pairs, samples, successes, otherJobs, metRateLimit);
+    }
+
+    private SerialLesson orProblem(String graver) {
+        return graver.isEmpty() ? this : withProblem(graver);
     }
 
     public List<Anomaly> anomalies() {

@@ -2,7 +2,6 @@ package dev.ordeal.workloads.search.serial;
 
 import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.checker.serial.PairResult;
-import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.Services;
@@ -195,8 +194,15 @@ public final class SerialSearch {
     }
 
     /// A store that loses its data spoils the other episodes of its try, so it only shares one with its own crashes.
+    /// References with a paused worker are of no use to other tests.
     private static List<?> sortOfTry(Interference one) {
-        return List.of(one.kind(), one.purpose() == Purpose.STORE_CRASH ? one.nameForShards() : "");
+        return List.of(
+                one.kind(),
+                switch (one.purpose()) {
+                    case STORE_CRASH -> one.nameForShards();
+                    case ALL_WORKERS -> one.faultName();
+                    default -> "";
+                });
     }
 
     /// Those of the first kind that fit into a try. Neighbours of one pairing and rank stay together, since they share their references.

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The episodes of one try, with what each was planned for.
 ///
@@ -64,7 +66,21 @@ final class SerialTry {
     /// The keys that have not been read again yet.
     private final List<String> comparedKeys = new ArrayList<>();
 
-    private SerialTry(RequestSupply supply, long gapNanos) {
+    /// The pause of its references and controls; null if they have all workers.
+    private final @Nullable Disruption oneWorker;
+
+    private SerialTry(RequestSupply supply, List<Interference> interferences) {
+        this(
+                supply,
+                supply.gapNanos(),
+                interferences.stream()
+                        .flatMap(one -> Stream.ofNullable(one.pairing().further().oneWorker()))
+                        .max(Comparator.comparingLong(pause -> pause.strike().durationNanos()))
+                        .orElse(null));
+    }
+
+    private SerialTry(RequestSupply supply, long gapNanos, @Nullable Disruption oneWorker) {
+        this.oneWorker = oneWorker;
         this.supply = supply;
         this.gapNanos = gapNanos;
         // Its reads make the first client the first user.
@@ -74,7 +90,9 @@ final class SerialTry {
     /// An empty try, for requests of which it is not known yet whether they have jobs.
     static SerialTry survey(RequestSupply supply) {
         return new SerialTry(
-                supply, Math.max(supply.gapNanos(), Math.min(SECOND, supply.settleNanos()) / 2));
+                supply,
+                Math.max(supply.gapNanos(), Math.min(SECOND, supply.settleNanos()) / 2),
+                null);
     }
 
     /// Tries each interference once. It can show an anomaly, but not confirm it.
@@ -82,7 +100,7 @@ final class SerialTry {
     /// @param isLate whether the requests have effects that come after the reads of their episodes
     static SerialTry screening(
             RequestSupply supply, List<Interference> interferences, boolean isLate) {
-        SerialTry planned = new SerialTry(supply, supply.gapNanos());
+        SerialTry planned = new SerialTry(supply, interferences);
         boolean waits =
                 isLate || interferences.stream().anyMatch(one -> one.pairing().awaitsSlowJob());
         Duration lateWork = waits ? supply.check.settleTime(false) : Duration.ZERO;
@@ -103,7 +121,7 @@ final class SerialTry {
     /// @param isIrreversible whether it only has to confirm anomalies that no recovery can repair
     static SerialTry confirming(
             RequestSupply supply, List<Interference> interferences, boolean isIrreversible) {
-        SerialTry planned = new SerialTry(supply, supply.gapNanos());
+        SerialTry planned = new SerialTry(supply, interferences);
         List<Sequence> sequences = sequences(interferences);
         List<List<Interference>> pairings = byPairing(interferences);
         boolean crashesStore = crashesStore(interferences);
@@ -234,16 +252,21 @@ final class SerialTry {
                             Purpose.REFERENCE,
                             supply.settleNanos(),
                             sequence.sequel(),
-                            episode -> {
-                                List<Request> requests = inTurn(episode, sequence.requests());
-                                return requests.isEmpty()
-                                        ? episode
-                                        : episode.withBefore(
-                                                        requests.subList(0, requests.size() - 1))
-                                                .withFirst(requests.getLast());
-                            });
+                            episode -> serially(episode, sequence.requests()));
             firstReferences.putIfAbsent(sequence.operations(), key);
         }
+    }
+
+    /// The last request is the one that a survey traces. Before a slow job, it comes first, since a paused node may serve requests too.
+    private Episode serially(Episode episode, List<Request> sequence) {
+        List<Request> requests = inTurn(episode, sequence);
+        Episode paused = episode.withDisruption(oneWorker);
+        return requests.isEmpty()
+                        || (oneWorker != null
+                                && oneWorker.strike().durationNanos() >= Holds.SLOW_JOB_NANOS)
+                ? paused.withBefore(requests)
+                : paused.withBefore(requests.subList(0, requests.size() - 1))
+                        .withFirst(requests.getLast());
     }
 
     String keyOfReference(List<Request> requests) {
@@ -259,7 +282,9 @@ final class SerialTry {
         String key =
                 add(
                         interference.purpose(),
-                        pauseAfter(pairing),
+                        oneWorker == null
+                                ? pauseAfter(pairing)
+                                : oneWorker.strike().durationNanos(),
                         pairing.sequel(),
                         episode -> {
                             Episode test = design(episode, interference, retryDelayNanos);
@@ -337,8 +362,7 @@ final class SerialTry {
                 pairing.sequel(),
                 episode -> {
                     if (!pairing.isRace() && !pairing.isRetry()) {
-                        return episode.withBefore(
-                                inTurn(episode, pairing.then(pairing.a()).requests()));
+                        return serially(episode, pairing.then(pairing.a()).requests());
                     }
                     Episode test = design(episode, interference, leaseNanos());
                     Disruption hold = Objects.requireNonNull(test.disruption());

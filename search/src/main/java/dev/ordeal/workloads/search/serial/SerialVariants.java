@@ -72,6 +72,10 @@ public final class SerialVariants {
             supply.slowDown();
         }
         Pairing pairing = pairing(test, supply.check);
+        if (pairing.purpose() == Purpose.ALL_WORKERS) {
+            // It has no trigger, so its plan fits any program.
+            return Optional.of(stored);
+        }
         Traces traces =
                 Traces.of(
                         stored.plan().episodes(),

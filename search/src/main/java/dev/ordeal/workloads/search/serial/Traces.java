@@ -6,6 +6,7 @@ import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.search.serial.Footprint.Call;
+import dev.ordeal.workloads.search.trace.RequestTrace;
 import dev.ordeal.workloads.search.trace.RunTrace;
 import dev.ordeal.workloads.search.trace.Step;
 import dev.ordeal.workloads.search.trace.SurveyTraces;
@@ -31,9 +32,11 @@ record Traces(Map<String, StrikePoints> requests, OtherJobs otherJobs) {
     record OtherJobs(
             Footprint ofStart,
             List<Call> slow,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Step.Name> writeNames)
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Step.Name> writeNames,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<RivalWorkers> rivals)
             implements Serializable {
-        static final OtherJobs NONE = new OtherJobs(Footprint.NONE, List.of(), List.of());
+        static final OtherJobs NONE =
+                new OtherJobs(Footprint.NONE, List.of(), List.of(), List.of());
     }
 
     /// @param planned the episodes of the plan
@@ -67,7 +70,12 @@ record Traces(Map<String, StrikePoints> requests, OtherJobs otherJobs) {
                         .flatMap(footprint -> footprint.job().stream())
                         .map(Call::name)
                         .collect(Collectors.toCollection(HashSet::new));
-        List<Step> unasked = writesInPauses(records, run);
+        List<RequestTrace> pauses = pauses(records, run);
+        List<Step> unasked =
+                pauses.stream()
+                        .flatMap(pause -> pause.steps().stream())
+                        .filter(Step::isDecodedWrite)
+                        .toList();
         List<Call> slow = new ArrayList<>();
         for (Step write : unasked) {
             if (write.nth() == 1 && write.role().isEffect() && known.add(write.name())) {
@@ -81,18 +89,23 @@ record Traces(Map<String, StrikePoints> requests, OtherJobs otherJobs) {
                         .filter(Step::isDecodedWrite);
         List<Step.Name> writeNames =
                 Stream.concat(ofOpenings, unasked.stream()).map(Step::name).distinct().toList();
-        return new Traces(requests, new OtherJobs(ofStart, slow, writeNames));
+        List<RivalWorkers> rivals =
+                pauses.stream()
+                        .flatMap(pause ->
+                                RivalWorkers.in(pause.keeping(step -> !traces.isPoll(step)).steps())
+                                        .stream())
+                        .distinct()
+                        .toList();
+        return new Traces(requests, new OtherJobs(ofStart, slow, writeNames, rivals));
     }
 
-    private static List<Step> writesInPauses(List<EpisodeRecord> records, RunTrace run) {
+    private static List<RequestTrace> pauses(List<EpisodeRecord> records, RunTrace run) {
         return records.stream()
                 .filter(ran ->
                         List.of(Purpose.REFERENCE.label(), Purpose.LATE_READS.label())
                                 .contains(ran.purpose()))
                 .filter(ran -> ran.readsNanos() > ran.recoveryNanos())
-                .flatMap(ran ->
-                        run.between(ran.recoveryNanos() + 1, ran.readsNanos() - 1).steps().stream())
-                .filter(Step::isDecodedWrite)
+                .map(ran -> run.between(ran.recoveryNanos() + 1, ran.readsNanos() - 1))
                 .toList();
     }
 }

@@ -16,11 +16,13 @@ import java.util.stream.Stream;
 /// @param uninterrupted the requests that get no crash
 /// @param unfollowedWriters the requests after which the others have not been traced
 /// @param knownWrites the writes that the survey accounts for
+/// @param overlappingJobs the services whose threads run jobs at the same time even in references
 /// @param hasStarts whether there are operations with `at: start`
 record Untried(
         List<String> uninterrupted,
         List<String> unfollowedWriters,
         Set<Step.Name> knownWrites,
+        List<String> overlappingJobs,
         long independentPairs,
         boolean hasStarts) {
     private static final int MAX_NAMES = 12;
@@ -40,6 +42,11 @@ record Untried(
                         .toList();
         if (!writes.isEmpty()) {
             leftOut.add("races at writes that are made only sometimes: " + some(writes));
+        }
+        if (!overlappingJobs.isEmpty()) {
+            leftOut.add(
+                    "comparing the jobs of %s with one job at a time, since threads run them together"
+                            .formatted(some(overlappingJobs)));
         }
         if (independentPairs > 0) {
             leftOut.add(

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,18 @@ record BruteForce(TinyService service, List<String> past) {
             }
         }
         return wrong;
+    }
+
+    /// The requests whose result depends on whether the second worker runs.
+    static Set<String> wrongWithTwoWorkers(TinyService sharing) {
+        TinyService alone = new TinyService(sharing.programs(), false);
+        return TinyService.CHANGES.stream()
+                .filter(request ->
+                        !new BruteForce(sharing, List.of())
+                                .inTurn(request)
+                                .equals(new BruteForce(alone, List.of()).inTurn(request)))
+                .map(request -> request + " + background job")
+                .collect(Collectors.toSet());
     }
 
     /// A refused request may count or not.

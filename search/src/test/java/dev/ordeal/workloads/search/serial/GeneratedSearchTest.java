@@ -1,20 +1,28 @@
 package dev.ordeal.workloads.search.serial;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.Tolerance;
+import dev.ordeal.workloads.search.experiment.Account;
 import dev.ordeal.workloads.search.experiment.EarlierSearches;
 import dev.ordeal.workloads.search.experiment.ExperimentList;
+import dev.ordeal.workloads.search.experiment.ListedExperiment;
+import dev.ordeal.workloads.search.experiment.ListedExperiment.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +36,7 @@ final class GeneratedSearchTest {
             services:
               db: {start: [sleep, "1"], ports: [5000]}
               api: {start: [sleep, "1"], ports: {client: 8000}}
-              worker: {start: [sleep, "1"]}
+              worker: {start: [sleep, "1"], count: 2}
             serial: true
             settle: 1s
             operations:
@@ -43,7 +51,7 @@ final class GeneratedSearchTest {
     void theSearchAccusesExactlyWhatIsWrong() throws IOException {
         RunSpec spec =
                 Specs.ofOperations(
-                        Files.writeString(directory.resolve("ordeal.yaml"), DESCRIPTION), 3);
+                        Files.writeString(directory.resolve("ordeal.yaml"), DESCRIPTION), 4);
         List<Fault> crashes = Tolerance.parse("kill:api,kill:worker", spec);
         List<String> disagreements = new ArrayList<>();
         Set<String> everWrong = new TreeSet<>();
@@ -56,7 +64,7 @@ final class GeneratedSearchTest {
             onUsedKeys.removeAll(wrong);
             wrong.addAll(onUsedKeys);
             onlyOnUsedKeys.addAll(onUsedKeys);
-            SerialSummary summary = search(service, spec, crashes);
+            SerialSummary summary = SerialSummary.of(search(service, spec, crashes, pair -> true));
             Set<String> missed = new TreeSet<>(wrong);
             missed.removeAll(summary.violated());
             missed.addAll(summary.suspected());
@@ -86,9 +94,41 @@ final class GeneratedSearchTest {
         assertThat(passed).isGreaterThan(2 * SEEDS);
     }
 
-    private static SerialSummary search(TinyService service, RunSpec spec, List<Fault> faults) {
+    /// The ordinary references of these services have the damage too.
+    @Test
+    void twoWorkersThatTakeTheSameJobAreAccusedIfThatChangesTheResult() throws IOException {
+        RunSpec spec =
+                Specs.ofOperations(
+                        Files.writeString(directory.resolve("ordeal.yaml"), DESCRIPTION), 4);
+        int accused = 0;
+        int passed = 0;
+        for (int seed = 0; seed < 2 * SEEDS; seed++) {
+            TinyService service = TinyService.of(seed).sharingJobs();
+            Set<String> wrong = BruteForce.wrongWithTwoWorkers(service);
+
+            Map<State, List<String>> results =
+                    search(service, spec, List.of(), pair -> pair.endsWith(" job"))
+                            .experiments()
+                            .stream()
+                            .filter(experiment -> experiment.id().contains("also [worker-2]"))
+                            .collect(
+                                    groupingBy(
+                                            ListedExperiment::state,
+                                            mapping(ListedExperiment::subject, toList())));
+
+            assertThat(results.getOrDefault(State.VIOLATED, List.of()))
+                    .as("seed %s: %s", seed, service)
+                    .containsExactlyInAnyOrderElementsOf(wrong);
+            accused += wrong.size();
+            passed += results.getOrDefault(State.PASSED, List.of()).size();
+        }
+        assertThat(List.of(accused, passed)).doesNotContain(0);
+    }
+
+    private static Account search(
+            TinyService service, RunSpec spec, List<Fault> faults, Predicate<String> isOwnPair) {
         ExperimentList list = new ExperimentList(EarlierSearches.NONE, List.of());
-        SerialSearch search = new SerialSearch(spec, faults, pair -> true, list, List.of());
+        SerialSearch search = new SerialSearch(spec, faults, isOwnPair, list, List.of());
         while (search.hasTurn()) {
             SerialSearch.Turn turn = search.takeTurn();
             search.learn(turn, TinyRun.of(service, spec, turn.episodes()));
@@ -98,6 +138,6 @@ final class GeneratedSearchTest {
                         turn.experiments(), TinyRun.of(service, spec, turn.episodes()));
             }
         }
-        return SerialSummary.of(list.account());
+        return list.account();
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the threads of a [TinyService] on the data of one key. A thread runs until it ends, waits for the lock, or is held. Requests come
-/// before jobs.
+/// before jobs, and workers that share a job take turns call by call.
 final class TinyMachine {
     static final int NO_ANSWER = 0;
 
@@ -23,6 +23,9 @@ final class TinyMachine {
         long register;
         boolean isHeld;
         boolean isOver;
+
+        /// Whether the second worker runs it.
+        boolean isCopy;
 
         /// How many calls it has made.
         int calls;
@@ -39,6 +42,7 @@ final class TinyMachine {
     }
 
     final List<Task> tasks = new ArrayList<>();
+    boolean isSecondWorkerPaused;
     private final TinyService service;
     private final Map<String, Long> cells = new HashMap<>();
     private @Nullable Long cached;
@@ -59,7 +63,12 @@ final class TinyMachine {
                 .filter(task -> !task.isOver && !task.isHeld && (withJobs || !task.isJob()))
                 .filter(task ->
                         lockOwner == null || nextOf(task).action() != TinyService.Action.LOCK)
-                .min(Comparator.comparing(Task::isJob).thenComparing(task -> task.calls == 0));
+                .min(
+                        Comparator.comparing(Task::isJob)
+                                .thenComparingInt(task ->
+                                        service.sharesJobs()
+                                                ? task.calls
+                                                : task.calls == 0 ? 1 : 0));
     }
 
     Instruction nextOf(Task task) {
@@ -92,10 +101,17 @@ final class TinyMachine {
             }
             case FILL -> cached = task.register;
             case EVICT -> cached = null;
-            case ENQUEUE -> start(TinyService.JOB);
+            case ENQUEUE -> enqueue();
         }
         if (task.status != 200 || task.next >= programOf(task).size()) {
             end(task);
+        }
+    }
+
+    private void enqueue() {
+        start(TinyService.JOB);
+        if (service.sharesJobs() && !isSecondWorkerPaused) {
+            start(TinyService.JOB).isCopy = true;
         }
     }
 

@@ -9,6 +9,7 @@ import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.fault.CallFault;
+import dev.ordeal.nemesis.fault.Pause;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.virtual.protocol.Access;
@@ -110,6 +111,13 @@ final class TinyRun {
 
     private boolean disrupt(Episode episode, Disruption disruption) {
         Strike strike = disruption.strike();
+        if (strike.fault() instanceof Pause) {
+            machine.isSecondWorkerPaused = true;
+            Optional.ofNullable(episode.first()).ifPresent(this::send);
+            pause(strike.durationNanos());
+            machine.isSecondWorkerPaused = false;
+            return true;
+        }
         if (strike.trigger() == null) {
             // The service that has answered keeps nothing in its memory.
             return true;
@@ -196,7 +204,7 @@ final class TinyRun {
             boolean fires =
                     trigger != null
                             && call.isNamed(trigger.event())
-                            && call.machine().equals(String.valueOf(trigger.node()))
+                            && call.machine().startsWith(String.valueOf(trigger.node()))
                             && ++occurrences == trigger.nth();
             if (fires && !Objects.requireNonNull(trigger).after()) {
                 return Optional.of(task);
@@ -217,13 +225,17 @@ final class TinyRun {
         }
     }
 
+    private static String nodeOf(Task task) {
+        return task.isJob() ? "worker-" + (task.isCopy ? 2 : 1) : "api";
+    }
+
     private Event call(Task task, Instruction instruction) {
         CallEffect effect = instruction.action().effect;
         List<String> data = List.of(instruction.data());
         nanos += CALL_NANOS;
         return new Event(
                 nanos,
-                task.isJob() ? "worker" : "api",
+                nodeOf(task),
                 "send Q",
                 "",
                 "call " + instruction,

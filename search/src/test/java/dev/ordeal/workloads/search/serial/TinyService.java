@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 /// A service that a seed generates: two operations and a read, made of calls to a database, a lock, a cache and a job.
 ///
 /// @param programs by the names of the operations, with one for [#JOB]
-record TinyService(Map<String, List<Instruction>> programs) {
+/// @param sharesJobs whether both of its two workers take each job. Otherwise only the first does
+record TinyService(Map<String, List<Instruction>> programs, boolean sharesJobs) {
     static final List<String> CHANGES = List.of("buy", "pay");
     static final String READ = "item";
     static final String JOB = "job";
@@ -95,7 +96,11 @@ record TinyService(Map<String, List<Instruction>> programs) {
                                 load,
                                 new Instruction(Action.FILL, "cache"))
                         : List.of(load));
-        return new TinyService(programs);
+        return new TinyService(programs, false);
+    }
+
+    TinyService sharingJobs() {
+        return new TinyService(programs, true);
     }
 
     private static List<Instruction> change(Random random, int kinds) {
