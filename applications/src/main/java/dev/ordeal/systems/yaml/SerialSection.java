@@ -196,7 +196,13 @@ final class SerialSection {
                                 .filter(typed::equals)
                                 .findFirst();
         List<String> fields =
-                fields(pairs, typed, List.of(SerialCheck.ANSWERS, SerialCheck.SERVER_ERRORS));
+                fields(
+                        pairs,
+                        typed,
+                        List.of(
+                                SerialCheck.ANSWERS,
+                                SerialCheck.SERVER_ERRORS,
+                                SerialCheck.MISSING + SerialCheck.OUTSIDE));
         pair.ifPresentOrElse(
                 name -> accepted.computeIfAbsent(name, first -> new ArrayList<>()).addAll(fields),
                 () ->

@@ -2,6 +2,8 @@ package dev.ordeal.checker.serial;
 
 import static dev.ordeal.checker.serial.SerialCheck.ANSWERS;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -49,6 +51,7 @@ public record Anomaly(
 
     public static final Comparator<Anomaly> GRAVEST_FIRST =
             Comparator.comparing((Anomaly anomaly) -> !anomaly.damagesData())
+                    .thenComparing(Anomaly::onlyLacksEffects)
                     .thenComparing(Anomaly::kind);
 
     public Anomaly {
@@ -82,8 +85,21 @@ public record Anomaly(
     /// @param words for the sentence, after the name of the pair
     /// @param elements the objects of the list that is wrong, each as a JSON text
     /// @param isShownByBothOrders whether both requests succeeded, and the two serial orders of just these requests show what is wrong
-    public record Contradiction(String words, List<String> elements, boolean isShownByBothOrders)
-            implements Serializable {}
+    /// @param missingEffects the routes, as in `outside/mails`, whose missing effects are all that is wrong after a fault; mostly empty
+    public record Contradiction(
+            String words,
+            List<String> elements,
+            boolean isShownByBothOrders,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> missingEffects)
+            implements Serializable {
+        public Contradiction(String words, List<String> elements, boolean isShownByBothOrders) {
+            this(words, elements, isShownByBothOrders, List.of());
+        }
+
+        Contradiction ofMissingEffects(List<String> routes) {
+            return new Contradiction(words, elements, isShownByBothOrders, routes);
+        }
+    }
 
     /// Those that violate the check.
     public static List<Anomaly> allIn(Judgement judgement) {
@@ -106,7 +122,16 @@ public record Anomaly(
     }
 
     public boolean damagesData() {
-        return !damagedField().equals(ANSWERS) && kind != Kind.SERVER_ERROR;
+        return !damagedField().equals(ANSWERS) && kind != Kind.SERVER_ERROR && !onlyLacksEffects();
+    }
+
+    /// Whether a fault has only cost a call to an outside service. Many programs send a mail once, and accept its loss.
+    public boolean onlyLacksEffects() {
+        return !missingEffects().isEmpty();
+    }
+
+    public List<String> missingEffects() {
+        return contradiction == null ? List.of() : contradiction.missingEffects;
     }
 
     /// Whether many teams accept it, so that it must not end a search that could still find wrong data.
@@ -157,7 +182,7 @@ public record Anomaly(
     private String sentence(String requests) {
         return "%s: %s %s, %s"
                 .formatted(
-                        kind.words(),
+                        onlyLacksEffects() ? "missing outside effect" : kind.words(),
                         pair.contains(" + ") ? "in" : "after",
                         requests,
                         contradiction == null
@@ -175,7 +200,11 @@ public record Anomaly(
             return "tolerates: {\"%s\": false}".formatted(pair);
         }
         List<String> fields =
-                rows.stream().map(Row::field).distinct().map(Anomaly::inYaml).toList();
+                onlyLacksEffects()
+                        ? missingEffects().stream()
+                                .map(route -> inYaml(SerialCheck.MISSING + route))
+                                .toList()
+                        : rows.stream().map(Row::field).distinct().map(Anomaly::inYaml).toList();
         return "accept: {%s: %s}"
                 .formatted(
                         pairWithVariant(),
@@ -183,7 +212,9 @@ public record Anomaly(
     }
 
     private static String inYaml(String path) {
-        return path.matches("\\w[\\w/*.@~-]*") ? path : "'" + path.replace("'", "''") + "'";
+        return path.matches("(" + SerialCheck.MISSING + ")?\\w[\\w/*.@~-]*")
+                ? path
+                : "'" + path.replace("'", "''") + "'";
     }
 
     Anomaly explainedBy(List<String> otherHeadings, Contradiction other) {

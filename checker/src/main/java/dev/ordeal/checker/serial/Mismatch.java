@@ -138,8 +138,36 @@ final class Mismatch {
 
     private NavigableSet<Field> differences(State serial) {
         NavigableSet<Field> fields = state.differences(serial);
-        fields.removeIf(field -> field.isExcusedBy(accepted));
+        fields.removeIf(field ->
+                field.isExcusedBy(accepted)
+                        || (mayBeMissing(field.read()) && lacksEffects(field.read(), serial)));
         return fields;
+    }
+
+    private boolean mayBeMissing(String route) {
+        return accepted.stream()
+                .filter(line -> line.startsWith(SerialCheck.MISSING))
+                .anyMatch(line ->
+                        Field.isWithin(route, line.substring(SerialCheck.MISSING.length())));
+    }
+
+    private boolean lacksEffects(String read, State serial) {
+        return pair.purpose().needsRecovery()
+                && Field.isWithin(read, SerialCheck.OUTSIDE)
+                && state.hasOnlyFewer(read, serial);
+    }
+
+    /// The routes that lack effects, if a serial execution explains all else. The crash of a store is one finding, whatever it loses.
+    private List<String> missingEffects() {
+        for (List<Sent> order :
+                pair.purpose() == Purpose.STORE_CRASH ? List.<List<Sent>>of() : orders()) {
+            State serial = references.after(sequence(order));
+            List<String> reads = differences(serial).stream().map(Field::read).distinct().toList();
+            if (reads.stream().allMatch(read -> lacksEffects(read, serial))) {
+                return reads;
+            }
+        }
+        return List.of();
     }
 
     /// Leaves out what is inside a list of another length or a missing object, and rows whose values already differ.
@@ -264,6 +292,8 @@ final class Mismatch {
                 operations,
                 pair.headings(),
                 rows,
-                kind == Kind.SERVER_ERROR ? headline.ofServerError() : headline.of(fields));
+                kind == Kind.SERVER_ERROR
+                        ? headline.ofServerError()
+                        : headline.of(fields).ofMissingEffects(missingEffects()));
     }
 }

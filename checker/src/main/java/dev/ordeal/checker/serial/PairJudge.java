@@ -149,8 +149,14 @@ final class PairJudge {
                 notes.add(
                         "%s: %s has a gap, but its numbers are distinct"
                                 .formatted(pair.name(), field)));
+        List<String> ofRetries = RetryRecords.in(references.stateOf(episode), pair, references);
+        ofRetries.forEach(field ->
+                notes.add(
+                        "%s: %s was not compared, because it records the attempts of a job"
+                                .formatted(pair.name(), field)));
         List<String> fields =
-                withExcused(Stream.concat(acceptedFields.stream(), gaps.stream()).toList());
+                withExcused(
+                        Stream.of(acceptedFields, gaps, ofRetries).flatMap(List::stream).toList());
         Mismatch mismatch =
                 new Mismatch(pair, references, episode, episode.rounds().getLast(), fields);
         return mismatch.anomaly()
@@ -306,7 +312,9 @@ final class PairJudge {
 
     /// The episode with the most wrong fields stands for the others.
     private Anomaly combined(List<Seen> equal) {
-        equal.sort(Comparator.comparingInt(seen -> -seen.anomaly.rows().size()));
+        equal.sort(
+                Comparator.comparing((Seen seen) -> seen.anomaly.onlyLacksEffects())
+                        .thenComparingInt(seen -> -seen.anomaly.rows().size()));
         equal.forEach(
                 seen -> seen.anomaly.damageBeyond(equal.getFirst().anomaly).ifPresent(notes::add));
         boolean mayRecover =

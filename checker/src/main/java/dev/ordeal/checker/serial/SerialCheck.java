@@ -74,6 +74,9 @@ public record SerialCheck(
     /// Begins the paths of the fields of stubs.
     public static final String OUTSIDE = "outside";
 
+    /// Before such a path under `accept`, that a fault may lose effects there. A duplicate or a wrong one still counts.
+    public static final String MISSING = "missing ";
+
     /// The field of an anomaly in the answers to the pair itself.
     public static final String ANSWERS = "answers";
 

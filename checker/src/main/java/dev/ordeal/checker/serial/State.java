@@ -1,5 +1,6 @@
 package dev.ordeal.checker.serial;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -24,6 +25,19 @@ record State(NavigableMap<Field, List<String>> values) {
     /// The number of elements of the lists at a field of [Field.Aspect#LENGTH].
     int length(Field field) {
         return at(field).stream().mapToInt(Integer::parseInt).sum();
+    }
+
+    /// Whether a list is shorter than in another state, and has nothing that it lacks there.
+    boolean hasOnlyFewer(String list, State other) {
+        Field length = new Field(list, Field.Aspect.LENGTH);
+        return length(length) < other.length(length)
+                && values.keySet().stream()
+                        .filter(field ->
+                                field.isWithin(list) && field.aspect() == Field.Aspect.VALUE)
+                        .allMatch(field -> {
+                            List<String> unmatched = new ArrayList<>(other.at(field));
+                            return at(field).stream().allMatch(unmatched::remove);
+                        });
     }
 
     /// How many values of a field repeat another one.

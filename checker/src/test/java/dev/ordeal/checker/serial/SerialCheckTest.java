@@ -755,6 +755,84 @@ final class SerialCheckTest {
                 .containsExactly(isConfirmed);
     }
 
+    /// One acknowledged request with a fault, which leaves so many effects at the stub.
+    private PairResult afterFault(int effects, Reply read) {
+        references();
+        for (int i = 0; i < rounds; i++) {
+            inTurn(Purpose.CONTROL, 1, serial.apply(1));
+            log.begin();
+            charges.addAll(Collections.nCopies(effects, Map.of("order", log.key)));
+            log.send("add", null, () -> Reply.of(200));
+            log.end(Purpose.FAULT, true, () -> read(read));
+        }
+        references();
+        return new SerialHistory(check(), log.history()).results().getFirst();
+    }
+
+    @Test
+    void aMissingEffectRanksBelowWrongDataAndKeepsItsSite() {
+        stubs = List.of("mails");
+        Anomaly missing = afterFault(0, count(1)).anomalies().getFirst();
+        SerialCheckTest other = new SerialCheckTest();
+        Anomaly wrong = other.afterFault(1, count(5)).anomalies().getFirst();
+
+        assertThat(missing.sentence()).startsWith("missing outside effect: after interrupted add");
+        assertThat(missing.site().inWords())
+                .isEqualTo("interrupted add: lost update in outside/mails");
+        assertThat(missing.acceptingLine())
+                .isEqualTo("accept: {interrupted add: missing outside/mails}");
+        assertThat(List.of(wrong, missing)).isSortedAccordingTo(Anomaly.GRAVEST_FIRST);
+    }
+
+    @Test
+    void aRetryThatLacksOneOfTwoEffectsAcceptsNoOtherField() {
+        stubs = List.of("mails");
+        Runnable mailsOnce =
+                () -> {
+                    charges.add(Map.of("order", log.key));
+                    retry(count(1), 200, count(2)).run();
+                };
+
+        assertThat(result(mailsOnce).anomalies())
+                .map(Anomaly::acceptingLine)
+                .containsExactly("accept: {interrupted add: missing outside/mails}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1, ''", "2, 1, outside/mails", "0, 0, item/count"})
+    void acceptingAMissingEffectExcusesNothingElse(int effects, long count, String wrong) {
+        stubs = List.of("mails");
+        accepted = Map.of("interrupted add", List.of("missing outside/mails"));
+
+        assertThat(afterFault(effects, count(count)).anomalies())
+                .map(Anomaly::field)
+                .containsExactlyElementsOf(wrong.isEmpty() ? List.of() : List.of(wrong));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "job, state, 2, 1, true",
+        "mail, next_attempt_at, 2, 1, true",
+        "quiz, state, 2, 1, false",
+        "job, state, 0, 1, false",
+        "job, state, 2, 2, false"
+    })
+    void onlyTheGrownCountOfAJobsAttemptsIsExcused(
+            String owner, String column, long attempts, long count, boolean passes) {
+        BiFunction<Long, Long, Reply> read =
+                (tried, done) ->
+                        new Reply(
+                                200,
+                                Map.of(
+                                        "count",
+                                        done,
+                                        owner,
+                                        Map.of("attempts", tried, column, "x")));
+        serial = done -> read.apply((long) done, (long) done);
+
+        assertThat(afterFault(1, read.apply(attempts, count)).hasPassed()).isEqualTo(passes);
+    }
+
     @Test
     void aLateEffectAtAStubBelongsToTheKeyThatItNames() {
         stubs = List.of("charges");

@@ -73,6 +73,17 @@ public final class ExperimentList {
         experiments.remove(id);
     }
 
+    /// Whether an experiment of these kinds is pending, or not listed yet.
+    public boolean hasPending(Kind... kinds) {
+        List<Kind> wanted = List.of(kinds);
+        return wanted.stream().anyMatch(unlisted::contains)
+                || experiments.keySet().stream()
+                        .map(this::get)
+                        .anyMatch(experiment ->
+                                wanted.contains(experiment.kind())
+                                        && experiment.state() == State.PENDING);
+    }
+
     public ListedExperiment get(String id) {
         ListedExperiment experiment = Objects.requireNonNull(experiments.get(id), id);
         if (!sightings.containsKey(id)) {

@@ -28,7 +28,10 @@ public record Sighting(
 
     /// The same for the sightings that would become one finding. They differ only in the call at which the fault came.
     public String bug() {
-        return anomaly.site().inWords() + " " + fault;
+        return anomaly.site().inWords()
+                + " "
+                + fault
+                + (anomaly.onlyLacksEffects() ? ", only missing" : "");
     }
 
     public boolean awaitsConfirmation() {

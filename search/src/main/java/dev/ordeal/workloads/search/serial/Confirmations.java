@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,12 +34,9 @@ record Confirmations(ExperimentList list, Map<String, Interference> interference
     /// The first shares its run with other pairings, which may spoil it. The second does not.
     private static final int MAX_ATTEMPTS = 2;
 
-    /// @param defersTolerable whether races are still to come, which could find something graver than an error or a store's loss of data
-    Optional<SerialTry> next(RequestSupply supply, boolean defersTolerable) {
-        List<Sighting> due =
-                due().stream()
-                        .filter(seen -> !(defersTolerable && seen.anomaly().mayBeTolerated()))
-                        .toList();
+    /// @param waits whether an anomaly has to wait for experiments that could find something graver
+    Optional<SerialTry> next(RequestSupply supply, Predicate<Anomaly> waits) {
+        List<Sighting> due = due().stream().filter(seen -> !waits.test(seen.anomaly())).toList();
         if (due.isEmpty()) {
             return Optional.empty();
         }

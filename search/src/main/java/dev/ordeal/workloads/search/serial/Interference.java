@@ -18,25 +18,39 @@ import org.jspecify.annotations.Nullable;
 /// @param disruption null if the test needs no fault
 /// @param rank from 0. A search tries one rank of all requests before the next
 /// @param prerequisite the crash of a store that has to pass first, since its own loss of data would fail this one too
+/// @param mayDelayJob whether its fault may leave the job of its request waiting for a lease to expire, or for a backoff
 record Interference(
         Pairing pairing,
         boolean hitsB,
         @Nullable Disruption disruption,
         int rank,
-        @Nullable Interference prerequisite) {
+        @Nullable Interference prerequisite,
+        boolean mayDelayJob) {
     /// The first rank of the races that seldom show anything. The first try has none of them.
     static final int UNLIKELY = 2;
 
     Interference(Pairing pairing, boolean hitsB, @Nullable Disruption disruption, int rank) {
-        this(pairing, hitsB, disruption, rank, null);
+        this(pairing, hitsB, disruption, rank, null, false);
     }
 
     Interference postponedBy(int ranks) {
-        return new Interference(pairing, hitsB, disruption, rank + ranks, prerequisite);
+        return new Interference(
+                pairing, hitsB, disruption, rank + ranks, prerequisite, mayDelayJob);
     }
 
     Interference after(@Nullable Interference crash) {
-        return new Interference(pairing, hitsB, disruption, rank, crash);
+        return new Interference(pairing, hitsB, disruption, rank, crash, mayDelayJob);
+    }
+
+    /// The same for a request with this footprint.
+    Interference of(Footprint footprint) {
+        return new Interference(
+                pairing,
+                hitsB,
+                disruption,
+                rank,
+                prerequisite,
+                footprint.hasJob() && purpose().needsRecovery());
     }
 
     Request hit() {

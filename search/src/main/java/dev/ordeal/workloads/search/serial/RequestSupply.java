@@ -207,6 +207,13 @@ final class RequestSupply {
                                 : Math.min(settleNanos(), 2 * jobNanos + JOB_MARGIN_NANOS));
     }
 
+    /// Whether a fault may delay a job beyond its episode, whose effects at stubs or rows could then count for another one.
+    boolean mayMisplaceLateWork(Interference interference) {
+        return interference.mayDelayJob()
+                && check.waits()
+                && (!check.stubs().isEmpty() || check.rows() != null);
+    }
+
     /// Lets all further episodes wait for a rate limit.
     ///
     /// @return false if they already do

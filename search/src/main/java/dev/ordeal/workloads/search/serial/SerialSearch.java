@@ -246,7 +246,8 @@ public final class SerialSearch {
     }
 
     private Turn screening(List<Interference> batch) {
-        Turn turn = SerialTry.screening(supply, batch, survey.isLate()).turn();
+        boolean isRepeated = batch.stream().anyMatch(one -> list.get(one.id()).misses() > 0);
+        Turn turn = SerialTry.screening(supply, batch, survey.isLate(), isRepeated).turn();
         planned.addAll(turn.experiments.values());
         return turn;
     }
@@ -418,6 +419,11 @@ public final class SerialSearch {
             if (result.missed().contains(key)) {
                 list.countMiss(
                         id, "in two attempts, this fault never came: " + named(id).faultText());
+            } else if (!result.doubt().isEmpty()
+                    && supply.mayMisplaceLateWork(named(id))
+                    && list.get(id).misses() == 0) {
+                // Its job may have ended during another episode. The next attempt waits for it.
+                list.countMiss(id, result.doubt());
             } else if (!result.doubt().isEmpty()) {
                 list.markNotComparable(id, result.doubt());
             } else if (result.matched().contains(key)) {
@@ -482,20 +488,26 @@ public final class SerialSearch {
         confirmations.allowAnotherAttempt();
     }
 
-    /// Notes that no further race will run, so that no anomaly has to wait for one.
+    /// Notes that no further try will run, so that no anomaly has to wait for one.
     public void endTries() {
         hasTriesLeft = false;
     }
 
     /// The run that would confirm the gravest open anomalies; empty if none is due. Asking changes nothing.
     public Optional<Turn> nextConfirmation() {
-        boolean hasRacesLeft =
-                awaitsSurvey()
-                        || interferences.keySet().stream()
-                                .map(list::get)
-                                .anyMatch(race ->
-                                        race.kind() == Kind.RACE && race.state() == State.PENDING);
-        return confirmations.next(supply, hasTriesLeft && hasRacesLeft).map(SerialTry::turn);
+        boolean hasRacesLeft = hasTriesLeft && (awaitsSurvey() || list.hasPending(Kind.RACE));
+        boolean hasAnyLeft =
+                hasRacesLeft
+                        || (hasTriesLeft
+                                && list.hasPending(Kind.RETRY, Kind.COMPARED_FAULT, Kind.FAULT));
+        return confirmations
+                .next(
+                        supply,
+                        anomaly ->
+                                anomaly.onlyLacksEffects()
+                                        ? hasAnyLeft
+                                        : anomaly.mayBeTolerated() && hasRacesLeft)
+                .map(SerialTry::turn);
     }
 
     /// Takes the result of such a run, with the experiments of its turn.

@@ -38,6 +38,9 @@ final class SerialTry {
     /// For jobs that are repeated with a backoff, or picked up by a sweep. Their effects at stubs must come within their episode.
     private static final long AFTER_RETRY_NANOS = 60 * SECOND;
 
+    /// The leases of most job queues expire within ten minutes. Only a confirmation waits for longer ones, at its end.
+    private static final long JOB_LEASE_NANOS = 11 * 60 * SECOND;
+
     /// An interrupted request may have left a lock with a lease, so a confirmation retries it only after this time.
     private static final long LEASE_NANOS = 120 * SECOND;
 
@@ -98,8 +101,12 @@ final class SerialTry {
     /// Tries each interference once. It can show an anomaly, but not confirm it.
     ///
     /// @param isLate whether the requests have effects that come after the reads of their episodes
+    /// @param awaitsEachLease whether each episode waits for a delayed job, which costs more than one wait at the end
     static SerialTry screening(
-            RequestSupply supply, List<Interference> interferences, boolean isLate) {
+            RequestSupply supply,
+            List<Interference> interferences,
+            boolean isLate,
+            boolean awaitsEachLease) {
         SerialTry planned = new SerialTry(supply, interferences);
         boolean waits =
                 isLate || interferences.stream().anyMatch(one -> one.pairing().awaitsSlowJob());
@@ -110,9 +117,12 @@ final class SerialTry {
         if (crashesStore(interferences)) {
             planned.readAgainAfter(lateWork);
         }
-        interferences.forEach(interference -> planned.addTest(interference, SECOND, 0));
+        interferences.forEach(
+                interference -> planned.addTest(interference, SECOND, 0, awaitsEachLease));
         planned.addReferences(sequences);
-        planned.readAgainAfter(lateWork);
+        boolean awaitsLease =
+                supply.check.waits() && interferences.stream().anyMatch(Interference::mayDelayJob);
+        planned.readAgainAfter(awaitsLease ? Duration.ofNanos(JOB_LEASE_NANOS) : lateWork);
         return planned;
     }
 
@@ -137,7 +147,11 @@ final class SerialTry {
         for (int round = 0; round < CONFIRMING_ROUNDS; round++) {
             for (List<Interference> ofPairing : pairings) {
                 for (Interference interference : ofPairing) {
-                    planned.addTest(interference, planned.leaseNanos(), round * LONGER_HOLD_NANOS);
+                    planned.addTest(
+                            interference,
+                            planned.leaseNanos(),
+                            round * LONGER_HOLD_NANOS,
+                            /* awaitsLease= */ true);
                 }
                 if (!crashesStore) {
                     planned.addControl(ofPairing.get(round % ofPairing.size()));
@@ -273,7 +287,11 @@ final class SerialTry {
         return Objects.requireNonNull(firstReferences.get(new Sequence(requests).operations()));
     }
 
-    private void addTest(Interference interference, long retryDelayNanos, long longerNanos) {
+    private void addTest(
+            Interference interference,
+            long retryDelayNanos,
+            long longerNanos,
+            boolean awaitsLease) {
         Pairing pairing = interference.pairing();
         if (pairing.awaitsSlowJob()) {
             // The job is to find only the new key when it is held.
@@ -282,9 +300,9 @@ final class SerialTry {
         String key =
                 add(
                         interference.purpose(),
-                        oneWorker == null
-                                ? pauseAfter(pairing)
-                                : oneWorker.strike().durationNanos(),
+                        awaitsLease && supply.mayMisplaceLateWork(interference)
+                                ? JOB_LEASE_NANOS
+                                : pauseAfterTest(pairing),
                         pairing.sequel(),
                         episode -> {
                             Episode test = design(episode, interference, retryDelayNanos);
@@ -299,6 +317,11 @@ final class SerialTry {
                 addWarmUp(pairing.then(pairing.a()).requests());
             }
         }
+    }
+
+    /// With all workers, the job must be done before the next reference pauses some.
+    private long pauseAfterTest(Pairing pairing) {
+        return oneWorker == null ? pauseAfter(pairing) : oneWorker.strike().durationNanos();
     }
 
     private long pauseAfter(Pairing pairing) {
