@@ -93,6 +93,15 @@ final class SerialSectionTest {
     }
 
     @Test
+    void missingEffectsAreAcceptedByTheirRoute() throws IOException {
+        assertThat(
+                        read("serial: {accept: {interrupted cancel: missing outside/mails}}\noutside: {mail.example: {mails: {http: POST /mails}}}")
+                                .orElseThrow()
+                                .accepted())
+                .containsEntry("interrupted cancel", List.of("missing outside/mails"));
+    }
+
+    @Test
     void aStubThatOnlyReadsIsNotCompared() throws IOException {
         assertThat(
                         read("serial: true\noutside: {pay.example: {rates: {http: GET /rates}, charges: {http: POST /charges}}}")

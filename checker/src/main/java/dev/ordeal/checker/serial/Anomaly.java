@@ -86,18 +86,27 @@ public record Anomaly(
     /// @param elements the objects of the list that is wrong, each as a JSON text
     /// @param isShownByBothOrders whether both requests succeeded, and the two serial orders of just these requests show what is wrong
     /// @param missingEffects the routes, as in `outside/mails`, whose missing effects are all that is wrong after a fault; mostly empty
+    /// @param name says more than the [Kind], which is part of the id of a bug; mostly empty
     public record Contradiction(
             String words,
             List<String> elements,
             boolean isShownByBothOrders,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> missingEffects)
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> missingEffects,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String name)
             implements Serializable {
         public Contradiction(String words, List<String> elements, boolean isShownByBothOrders) {
-            this(words, elements, isShownByBothOrders, List.of());
+            this(words, elements, isShownByBothOrders, List.of(), "");
         }
 
         Contradiction ofMissingEffects(List<String> routes) {
-            return new Contradiction(words, elements, isShownByBothOrders, routes);
+            return routes.isEmpty()
+                    ? this
+                    : new Contradiction(
+                            words, elements, isShownByBothOrders, routes, "missing outside effect");
+        }
+
+        Contradiction named(String other) {
+            return new Contradiction(words, elements, isShownByBothOrders, missingEffects, other);
         }
     }
 
@@ -182,7 +191,9 @@ public record Anomaly(
     private String sentence(String requests) {
         return "%s: %s %s, %s"
                 .formatted(
-                        onlyLacksEffects() ? "missing outside effect" : kind.words(),
+                        contradiction == null || contradiction.name.isEmpty()
+                                ? kind.words()
+                                : contradiction.name,
                         pair.contains(" + ") ? "in" : "after",
                         requests,
                         contradiction == null

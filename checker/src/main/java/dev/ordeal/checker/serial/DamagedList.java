@@ -79,11 +79,12 @@ record DamagedList(String owner, List<JsonNode> elements, String member) {
         return name.replaceFirst("ies$", "y").replaceFirst("(?<![su])s$", "");
     }
 
-    /// Its first objects as JSON, with the members that tell most: the id, the wrong one, and those in which they differ.
+    /// Its first objects as JSON, with the members that tell most: the id, the wrong one, and those in which they differ. None if they
+    /// consist only of ids and times.
     List<String> rows() {
         List<String> members = members();
         return elements.stream()
-                .filter(JsonNode::isObject)
+                .filter(element -> element.isObject() && !members.isEmpty())
                 .limit(MAX_ROWS)
                 .map(element -> {
                     ObjectNode row = JsonNodeFactory.instance.objectNode();

@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 ///
 /// @param serial a reference for each of the two results
 /// @param cells of these results, and of the episode
-record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells cells) {
+/// @param leftOver the lists that still have entries which the serial results lack
+record Headline(
+        Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells cells, List<Field> leftOver) {
     /// @param fields those that differ, the most telling first
     Anomaly.Contradiction of(List<Field> fields) {
         List<Field> quoted = contradicting(fields);
@@ -76,7 +78,8 @@ record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells ce
                 List.of(serial.get(column)),
                 new Cells(
                         List.of(cells.columns().get(column), cells.columns().getLast()),
-                        cells.key()));
+                        cells.key()),
+                leftOver);
     }
 
     private String comparison() {
@@ -187,6 +190,10 @@ record Headline(Pair pair, KeyHistory episode, List<KeyHistory> serial, Cells ce
     private String fact(Field field) {
         String value = cells.brief(field).getLast();
         RowsRead.Place place = RowsRead.Place.of(field.path()).orElse(null);
+        if (place != null && leftOver.contains(field) && place.kind().equals(RowChange.ADDED)) {
+            return "the table %s still has %s %s"
+                    .formatted(place.table(), value, value.equals("1") ? "row" : "rows");
+        }
         if (place != null) {
             return factOfTable(place, field.aspect(), value);
         }

@@ -224,6 +224,30 @@ final class Mismatch {
                 : Kind.WRONG_STATE;
     }
 
+    /// Empty unless the words of its kind would mislead.
+    private String nameOf(Kind kind, List<Field> fields) {
+        if (kind == Kind.BOTH_ACCEPTED || kind == Kind.DUPLICATE || kind == Kind.LOST_DATA) {
+            return "";
+        }
+        if (isLeftOver(fields.getFirst())) {
+            return "not deleted";
+        }
+        // A read has no update to lose: it has kept an old value, usually in a cache.
+        return kind == Kind.LOST_UPDATE
+                        && (pair.a().request().reads() || pair.b().request().reads())
+                ? "stale value"
+                : "";
+    }
+
+    /// Whether a list still has entries from before the pair, which each serial order removes.
+    private boolean isLeftOver(Field field) {
+        return field.aspect() == Aspect.LENGTH
+                && state.length(field) <= references.after(pair.then()).length(field)
+                && pair.shown().stream()
+                        .allMatch(order ->
+                                references.after(order).length(field) < state.length(field));
+    }
+
     /// Adds a field for each shown result that agrees with the episode in all of these, since a table of them would show no contradiction.
     private List<Field> againstBothResults(List<Field> fields) {
         List<Field> all = new ArrayList<>(fields);
@@ -273,7 +297,13 @@ final class Mismatch {
             rows.add(answers(SerialCheck.SERVER_ERRORS, serial, episode));
         }
         fields.forEach(field -> rows.add(new Row(field.path(), cells.of(field))));
-        Headline headline = new Headline(pair, episode, serial, cells);
+        Headline headline =
+                new Headline(
+                        pair,
+                        episode,
+                        serial,
+                        cells,
+                        fields.stream().filter(this::isLeftOver).toList());
         List<Integer> operations = new ArrayList<>();
         operations.add(episode.first().operation().index());
         operations.add(episode.second().operation().index());
@@ -294,6 +324,8 @@ final class Mismatch {
                 rows,
                 kind == Kind.SERVER_ERROR
                         ? headline.ofServerError()
-                        : headline.of(fields).ofMissingEffects(missingEffects()));
+                        : headline.of(fields)
+                                .named(nameOf(kind, fields))
+                                .ofMissingEffects(missingEffects()));
     }
 }

@@ -60,6 +60,31 @@ final class HeadlineTest {
                 .results().getFirst().anomalies().stream().findFirst();
     }
 
+    @Test
+    void anEntryThatEachOrderRemovesIsNotCalledALostUpdateButKeepsItsId() {
+        Anomaly anomaly =
+                anomaly(
+                                sequence -> sequence.contains("a") ? List.of() : List.of("group"),
+                                race("b", 200, List.of("group")))
+                        .orElseThrow();
+
+        assertThat(anomaly.sentence()).startsWith("not deleted: in a + b");
+        assertThat(anomaly.site().inWords()).isEqualTo("a + b: lost update in item");
+    }
+
+    @Test
+    void aReadThatKeepsAnOldValueHasLostNoUpdate() {
+        kindOfB = Request.Kind.READ;
+
+        assertThat(
+                        anomaly(
+                                        sequence -> sequence.contains("a") ? "new" : "old",
+                                        race("b", 200, "old"))
+                                .orElseThrow()
+                                .sentence())
+                .startsWith("stale value: in a + b");
+    }
+
     private Runnable race(String other, int status, Object body) {
         return () -> {
             log.send(

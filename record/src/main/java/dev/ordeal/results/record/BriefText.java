@@ -1,12 +1,13 @@
 package dev.ordeal.results.record;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Shortens requests and responses, beginning with what a reader needs least.
-final class BriefText {
+public final class BriefText {
     private static final Pattern UUID_MIDDLE =
             Pattern.compile(
                     "(?<=\\b\\p{XDigit}{4})\\p{XDigit}{4}(-\\p{XDigit}{4}){3}-\\p{XDigit}{8}(?=\\p{XDigit}{4}\\b)");
@@ -21,6 +22,11 @@ final class BriefText {
                     "(?i) (?=(from|where|set|values|on conflict|on duplicate|order by|returning|for (no key )?(update|share))\\b)");
     private static final Pattern LOCATION =
             Pattern.compile("^(201[^\\[]*)\\[Location: [^]]*] (?=[{])");
+    private static final Pattern SEVERAL_TABLES =
+            Pattern.compile("(?i) join |\\(select .* from .* where | from \\w+( as)?( \\w+)?, ");
+    private static final Pattern COLUMNS = Pattern.compile("(?i)^select (.*?) from ");
+    private static final String HIDDEN = "\0";
+    private static final int MIN_ELIDED_COLUMNS = 20;
     private static final int MIN_CLAUSE = 40;
 
     private BriefText() {}
@@ -36,21 +42,64 @@ final class BriefText {
 
     static String ofSql(String statement, int max) {
         String text = QUOTES.matcher(of(statement, statement.length())).replaceAll("$1");
-        if (text.length() > max || !text.toLowerCase(Locale.ROOT).contains(" join ")) {
+        // Without its qualifiers, a join would compare a column with itself.
+        if (!SEVERAL_TABLES.matcher(outline(text, false)).find()) {
             text = QUALIFIER.matcher(text).replaceAll("$1");
         }
-        if (text.length() > max) {
-            text = text.replaceFirst("(?i)^(select) .{20,}? (from) ", "$1 … $2 ");
+        Matcher columns = COLUMNS.matcher(outline(text, true));
+        if (text.length() > max
+                && columns.find()
+                && columns.group(1).length() >= MIN_ELIDED_COLUMNS) {
+            text = text.substring(0, columns.start(1)) + "…" + text.substring(columns.end(1));
         }
         if (text.length() <= max) {
             return text;
         }
-        List<String> clauses = List.of(CLAUSE.split(text, -1));
+        List<String> clauses = new ArrayList<>();
+        int start = 0;
+        for (Matcher next = CLAUSE.matcher(outline(text, true)); next.find(); start = next.end()) {
+            clauses.add(text.substring(start, next.start()));
+        }
+        clauses.add(text.substring(start));
         int share = Math.max(MIN_CLAUSE, max / clauses.size());
         return clauses.stream()
                 .map(clause ->
-                        cut(clause, clause.regionMatches(true, 0, "where", 0, 5) ? max : share))
+                        cutSql(clause, clause.regionMatches(true, 0, "where", 0, 5) ? max : share))
                 .collect(Collectors.joining(" "));
+    }
+
+    /// Shortens a part of a statement. It ends after a whole word or within a literal, and closes the quotes and brackets that are open.
+    public static String cutSql(String text, int max) {
+        String kept = cut(text, max);
+        if (kept.equals(text)) {
+            return text;
+        }
+        String outline = outline(kept, false);
+        boolean isInLiteral = outline.endsWith(HIDDEN);
+        if (!isInLiteral && outline.contains(" ")) {
+            outline = outline.substring(0, outline.lastIndexOf(' ') + 1);
+            kept = kept.substring(0, outline.length()) + "…";
+        }
+        int open = outline.replace(")", "").length() - outline.replace("(", "").length();
+        return kept + (isInLiteral ? "'" : "") + ")".repeat(Math.max(0, open));
+    }
+
+    /// The text with [#HIDDEN] for each character within a literal, and optionally within brackets.
+    private static String outline(String text, boolean hidesBrackets) {
+        StringBuilder outline = new StringBuilder();
+        boolean isQuoted = false;
+        int depth = 0;
+        for (char next : text.toCharArray()) {
+            isQuoted ^= next == '\'';
+            if (!isQuoted && next == '(') {
+                depth++;
+            } else if (!isQuoted && next == ')') {
+                depth--;
+            }
+            outline.append(
+                    isQuoted || (hidesBrackets && depth > 0) ? HIDDEN : String.valueOf(next));
+        }
+        return outline.toString();
     }
 
     private static String cut(String text, int max) {

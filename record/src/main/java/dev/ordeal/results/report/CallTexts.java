@@ -1,7 +1,7 @@
 package dev.ordeal.results.report;
 
 import dev.ordeal.checker.history.Operation;
-import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.results.record.BriefText;
 import dev.ordeal.results.record.RecordedExchange;
 import java.util.Comparator;
 import java.util.List;
@@ -53,15 +53,26 @@ record CallTexts(
                 || parts.group(1).replaceAll("'[^']*'", "").matches("(?s).*[(+*/].*")) {
             return brief;
         }
-        return "%s SET %s%s%s"
+        String assigned =
+                shown.stream()
+                        .map(cell ->
+                                RowValues.inWords(
+                                        List.of(asLiteral(cell, call)), " = ", call.request()))
+                        .collect(Collectors.joining(", "));
+        return "%s SET %s%s"
                 .formatted(
                         call.name(),
-                        Descriptions.cut(
-                                RowValues.inWords(shown, " = ", call.request()), MAX_REQUEST),
-                        shown.size() < all.size()
-                                ? " and " + Plural.of(all.size() - shown.size(), "more column")
-                                : "",
-                        Descriptions.cut(parts.group(2), MAX_RESPONSE));
+                        BriefText.cutSql(
+                                assigned + (shown.size() < all.size() ? ", …" : ""), MAX_REQUEST),
+                        BriefText.cutSql(parts.group(2), MAX_RESPONSE));
+    }
+
+    /// With the quotes that its value has in the statement.
+    private static RowValues.Cell asLiteral(RowValues.Cell cell, ServiceCall call) {
+        String quoted = "'" + cell.value() + "'";
+        return call.brief(Integer.MAX_VALUE).contains(quoted) || call.request().contains(quoted)
+                ? new RowValues.Cell(cell.column(), quoted)
+                : cell;
     }
 
     private static List<RowValues.Cell> assignments(ServiceCall call) {
@@ -108,15 +119,24 @@ record CallTexts(
                                 .map(read -> RowValues.ofStatement(read.request()))
                                 .toList()
                         : damage.rows().stream().map(RowValues::of).toList();
-        String values =
+        List<RowValues.Cell> cells =
                 wanted.stream()
                         .flatMap(row -> row.assignedIn(call.request()).stream())
                         .distinct()
-                        .map(cell -> cell.column() + " = " + cell.value())
+                        .toList();
+        if (cells.isEmpty()) {
+            return brief;
+        }
+        String columns =
+                cells.stream().map(RowValues.Cell::column).collect(Collectors.joining(", "));
+        String values =
+                cells.stream()
+                        .map(cell -> asLiteral(cell, call).value())
                         .collect(Collectors.joining(", "));
-        return values.isEmpty()
-                ? brief
-                : Descriptions.cut(call.name() + " … " + values, MAX_REQUEST);
+        return BriefText.cutSql(
+                "%s (%s, …) VALUES (%s, …)"
+                        .formatted(call.name().replaceFirst(" ", " INTO "), columns, values),
+                MAX_REQUEST);
     }
 
     /// What a read of one wide row got in the columns that the key calls set.

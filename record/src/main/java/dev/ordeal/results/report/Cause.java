@@ -72,7 +72,7 @@ record Cause(
                 basis(run),
                 observations(run, violation),
                 run.serialEpisode().isPresent()
-                        ? "Its episode had 1 fault:"
+                        ? leadOfEpisode(strikes)
                         : candidates.size() < strikes.size()
                                 ? leadOfDamage(candidates.size(), strikes.size())
                                 : lead(facts, run, violation, strikes.size(), chosen.remark()),
@@ -83,7 +83,7 @@ record Cause(
     /// A lack of progress began with its first failure. Later faults are left out, unless they may be needed.
     private static List<Timeline.Strike> strikesBefore(ReportedRun run, ChosenViolation violation) {
         if (run.serialEpisode().isPresent()) {
-            return run.serialEpisode().stream().map(SerialEpisode::strike).toList();
+            return run.serialEpisode().get().strikes();
         }
         long damagedNanos = violation.damagedNanos(run);
         List<Timeline.Strike> strikes =
@@ -187,6 +187,10 @@ record Cause(
         return violation.hasMoment
                 ? faults + " came before the violation" + end
                 : "The check names no time, and the run had " + faults + end;
+    }
+
+    private static String leadOfEpisode(List<Timeline.Strike> strikes) {
+        return strikes.isEmpty() ? "Its episode had no fault." : "Its episode had 1 fault:";
     }
 
     private static String leadOfDamage(int inForce, int all) {

@@ -3,15 +3,18 @@ package dev.ordeal.results.report;
 import static dev.ordeal.results.report.Descriptions.code;
 
 import dev.ordeal.results.record.RecordedExchange;
+import dev.ordeal.results.trace.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// For each of two overlapping requests, what it read that the other one wrote. Requests share much data, so this keeps the few
+/// For each of some overlapping requests or jobs, what it read that another one wrote. They share much data, so this keeps the few
 /// conflicts that are nearest to the damage.
 final class Conflicts {
     private static final int MAX_PER_REQUEST = 2;
@@ -19,7 +22,11 @@ final class Conflicts {
     final List<Conflict> all = new ArrayList<>();
 
     private final ReportedRun run;
-    private final List<RequestLane> lanes;
+
+    /// The lanes, or if their jobs race, each request and each job apart.
+    private final List<RequestLane> actors = new ArrayList<>();
+
+    private final Set<RequestLane> jobs = new HashSet<>();
     private final List<ServiceCall> marked;
 
     /// The names in the paths of the wrong fields, in letters only.
@@ -28,22 +35,60 @@ final class Conflicts {
     /// @param marked the ends of the window, and the calls that were held back
     Conflicts(ReportedRun run, List<RequestLane> lanes, List<ServiceCall> marked) {
         this.run = run;
-        this.lanes = lanes;
+
         this.marked = marked;
         damaged =
                 run.serialEpisode().stream()
                         .flatMap(episode -> episode.fieldNames().stream())
                         .map(RowValues::stem)
                         .toList();
-        if (lanes.size() == 2 && (run.isRace() || !marked.isEmpty())) {
-            add(lanes.getFirst(), lanes.getLast());
-            add(lanes.getLast(), lanes.getFirst());
-            // Two requests that miss each other in the same way need no further explanation.
-            if (nearest().stream()
-                    .allMatch(conflict -> conflict.hasColumns() && isMirrored(conflict))) {
-                all.retainAll(nearest());
+        if (run.serialEpisode().filter(SerialEpisode::racesJob).isPresent()) {
+            lanes.forEach(this::addWithJobsApart);
+        } else if (lanes.size() == 2 && (run.isRace() || !marked.isEmpty())) {
+            actors.addAll(lanes);
+        }
+        for (RequestLane reader : actors) {
+            actors.stream()
+                    .filter(writer -> mayRace(reader, writer))
+                    .forEach(writer -> add(reader, writer));
+        }
+        // Two that miss each other in the same way need no further explanation.
+        if (nearest().stream()
+                .allMatch(conflict -> conflict.hasColumns() && isMirrored(conflict))) {
+            all.retainAll(nearest());
+        }
+    }
+
+    /// The calls of one thread of a worker are taken for one job.
+    private void addWithJobsApart(RequestLane lane) {
+        Map<Object, List<ServiceCall>> byActor = new LinkedHashMap<>();
+        for (ServiceCall call : lane.calls()) {
+            byActor.computeIfAbsent(
+                            isOfJob(call) ? List.of(call.from(), call.thread()) : lane.name(),
+                            first -> new ArrayList<>())
+                    .add(call);
+        }
+        for (List<ServiceCall> calls : byActor.values()) {
+            RequestLane actor =
+                    new RequestLane(
+                            lane.name(), lane.heading(), calls.getFirst().sentNanos(), calls);
+            actors.add(actor);
+            if (isOfJob(calls.getFirst())) {
+                jobs.add(actor);
             }
         }
+    }
+
+    private boolean isOfJob(ServiceCall call) {
+        Span span = call.span();
+        return span != null && (call.operation() < 0 || run.traces().isOfJob(span));
+    }
+
+    /// A job that begins when another actor has made its last call only follows it.
+    private boolean mayRace(RequestLane reader, RequestLane writer) {
+        return !reader.equals(writer)
+                && (!jobs.contains(writer)
+                        || writer.sinceNanos() < reader.calls().getLast().lastNanos());
     }
 
     private void add(RequestLane reader, RequestLane writer) {
@@ -106,13 +151,16 @@ final class Conflicts {
                 + (marked.contains(endOf(write, writer)) ? 1 : 0);
     }
 
-    /// Whether the reader has done its own writes to that data, and only reads it for its response.
+    /// Whether the reader has done its own writes to that data, and only reads it for its response: it writes no damaged data afterwards.
     private boolean readsBack(ServiceCall read, ServiceCall other, RequestLane reader) {
+        List<ServiceCall> writes =
+                own(reader).filter(call -> call.is(RecordedExchange::isWrite)).toList();
         return !leadsToWrite(read, other, reader)
-                && own(reader)
-                        .anyMatch(call ->
-                                call.is(RecordedExchange::isWrite)
-                                        && call.target().equals(other.target()));
+                && writes.stream().anyMatch(write -> write.target().equals(other.target()))
+                && writes.stream()
+                        .noneMatch(write ->
+                                write.sentNanos() > read.sentNanos()
+                                        && damaged.contains(RowValues.stem(write.table())));
     }
 
     /// Whether the reader goes on to write the same data itself.
@@ -153,7 +201,10 @@ final class Conflicts {
     }
 
     private RequestLane laneOf(ServiceCall call) {
-        return lanes.getFirst().calls().contains(call) ? lanes.getFirst() : lanes.getLast();
+        return actors.stream()
+                .filter(actor -> actor.calls().contains(call))
+                .findFirst()
+                .orElseThrow();
     }
 
     /// One for each conflict, and one for two that mirror each other.
@@ -164,7 +215,7 @@ final class Conflicts {
             sentences.add(
                     "%s %s before the %s by %s took effect."
                             .formatted(
-                                    isMirrored ? "Each request" : nameOf(conflict.read()),
+                                    subjectOf(conflict.read(), isMirrored),
                                     conflict.readInWords(),
                                     conflict.writeInWords(),
                                     isMirrored ? "the other" : nameOf(conflict.write())));
@@ -176,6 +227,8 @@ final class Conflicts {
         return all.stream()
                 .anyMatch(other ->
                         !laneOf(other.read()).equals(laneOf(conflict.read()))
+                                && jobs.contains(laneOf(other.read()))
+                                        == jobs.contains(laneOf(conflict.read()))
                                 && other.readInWords().equals(conflict.readInWords())
                                 && other.writeInWords().equals(conflict.writeInWords()));
     }
@@ -193,8 +246,18 @@ final class Conflicts {
                 .map(conflict -> conflict.write().name());
     }
 
+    private String subjectOf(ServiceCall read, boolean isMirrored) {
+        if (!jobs.contains(laneOf(read))) {
+            return isMirrored ? "Each request" : nameOf(read);
+        }
+        return isMirrored ? "Each job" : "The job on " + read.from();
+    }
+
     private String nameOf(ServiceCall call) {
         RequestLane lane = laneOf(call);
+        if (jobs.contains(lane)) {
+            return "the job on " + call.from();
+        }
         return call.operation() < 0
                 ? lane.name()
                 : code(run.history().f(call.operation())) + " (" + lane.name() + ")";

@@ -121,7 +121,12 @@ public final class Descriptions {
             return argument;
         }
         Map<Object, Object> own = new LinkedHashMap<>(fields);
-        List.of(SerialCheck.ONLY_STEP, SerialCheck.FLOW, SerialCheck.AS_USER, SerialCheck.AS_PAST)
+        List.of(
+                        SerialCheck.ONLY_STEP,
+                        SerialCheck.FLOW,
+                        SerialCheck.AS_USER,
+                        SerialCheck.AS_PAST,
+                        SerialCheck.AS_REQUEST)
                 .forEach(own::remove);
         return own.isEmpty() && !fields.isEmpty() ? null : own;
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param sentence without the rows that the table has
 /// @param table the offending rows; without traced calls, the operations of the evidence
-/// @param damage the wrong field and the call that a race wrote it with. Findings that agree in it are shown as one bug. Empty if it is unknown
+/// @param damage the wrong field, and the call that a race wrote it with or else the pair. Findings that agree in it are shown as one bug. Empty if it is unknown
 record FindingCard(
         String system,
         String sentence,
@@ -44,14 +44,19 @@ record FindingCard(
     }
 
     private static String damage(ReportedRun run) {
-        return run.serialEpisode()
-                .map(SerialEpisode::anomaly)
-                .filter(Anomaly::damagesData)
-                .flatMap(anomaly ->
-                        run.requestLanes()
-                                .flatMap(lanes -> lanes.conflicts.damagingCall())
-                                .map(call -> anomaly.damagedField() + " through " + call))
-                .orElse("");
+        Anomaly anomaly = run.serialEpisode().map(SerialEpisode::anomaly).orElse(null);
+        if (anomaly == null) {
+            return "";
+        }
+        if (anomaly.onlyLacksEffects()) {
+            return String.join(" and ", anomaly.missingEffects()) + " in " + anomaly.pair();
+        }
+        Optional<String> call = run.requestLanes().flatMap(lanes -> lanes.conflicts.damagingCall());
+        if (anomaly.damagesData() && call.isPresent()) {
+            return anomaly.damagedField() + " through " + call.get();
+        }
+        // The variants of one race have one cause. Two faults of one request may have two.
+        return run.isRace() ? anomaly.damagedField() + " in " + anomaly.pair() : "";
     }
 
     static Evidence evidence(ReportedRun run) {

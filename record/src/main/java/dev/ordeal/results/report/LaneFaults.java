@@ -27,7 +27,7 @@ record LaneFaults(
 
     private Stream<Timeline.Strike> strikes() {
         if (run.serialEpisode().isPresent()) {
-            return run.serialEpisode().stream().map(SerialEpisode::strike);
+            return run.serialEpisode().get().strikes().stream();
         }
         boolean showsAll =
                 run.triage().minimal()

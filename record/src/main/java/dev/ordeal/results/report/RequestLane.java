@@ -59,6 +59,12 @@ record RequestLane(String name, String heading, long sinceNanos, List<ServiceCal
                 lane.add(call);
             }
         }
+        run.serialEpisode().stream()
+                .filter(SerialEpisode::racesJob)
+                .flatMap(episode -> EpisodeJobs.of(run, episode).stream())
+                .filter(placed::add)
+                .forEach(call ->
+                        byOwner.computeIfAbsent(call.from(), first -> new ArrayList<>()).add(call));
         return byOwner.entrySet().stream()
                 .filter(owned -> !owned.getValue().isEmpty())
                 .limit(MAX_LANES)

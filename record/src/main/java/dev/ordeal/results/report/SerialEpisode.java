@@ -12,13 +12,20 @@ import dev.ordeal.checker.serial.SerialCheck;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The episode of the serial check that a report shows: two requests and their one fault. The other episodes of the run repeat it on other
 /// keys, or are the references with which it was compared.
 ///
 /// @param pair a request and the one that overtook it, or its retry. A single request is there twice
+/// @param strike null if it needs none, because it is compared with fewer workers
+/// @param readsNanos when its requests and their jobs had ended
 record SerialEpisode(
-        Anomaly anomaly, List<Operation> pair, Timeline.Strike strike, Purpose purpose) {
+        Anomaly anomaly,
+        List<Operation> pair,
+        Timeline.@Nullable Strike strike,
+        Purpose purpose,
+        long readsNanos) {
     /// Empty unless the first violation is one of the serial check.
     static Optional<SerialEpisode> of(ReportedRun run, Judgement judgement) {
         if (!judgement.violated().getFirst().check().equals(SerialCheck.NAME)) {
@@ -36,17 +43,27 @@ record SerialEpisode(
                 anomaly.operations().stream().limit(2).map(run.history()::operation).toList();
         return EpisodeRecord.allIn(run.history()).stream()
                 .filter(episode -> episode.operations(run.history()).contains(pair.getFirst()))
-                .flatMap(episode ->
-                        run.timeline.struck().stream()
-                                .filter(strike -> strike.id() == episode.number() + 1)
-                                .map(strike ->
-                                        new SerialEpisode(
-                                                anomaly,
-                                                pair,
-                                                strike,
-                                                Purpose.ofLabel(episode.purpose())
-                                                        .orElse(Purpose.RACE))))
+                .map(episode ->
+                        new SerialEpisode(
+                                anomaly,
+                                pair,
+                                run.timeline.struck().stream()
+                                        .filter(strike -> strike.id() == episode.number() + 1)
+                                        .findFirst()
+                                        .orElse(null),
+                                Purpose.ofLabel(episode.purpose()).orElse(Purpose.RACE),
+                                episode.readsNanos()))
+                .filter(episode -> episode.strike != null || episode.purpose == Purpose.ALL_WORKERS)
                 .findFirst();
+    }
+
+    List<Timeline.Strike> strikes() {
+        return Stream.ofNullable(strike).toList();
+    }
+
+    /// Whether a job is one of the two that overlap.
+    boolean racesJob() {
+        return purpose.overlaps() && purpose != Purpose.RACE;
     }
 
     boolean isRetry() {
@@ -56,6 +73,10 @@ record SerialEpisode(
     /// The check has put its fault at this one call, so it knows no window.
     String claim() {
         String first = code(pair.getFirst().f());
+        if (strike == null) {
+            return "It fails if all workers run while %s is processed. With only one of them, it does not."
+                    .formatted(first);
+        }
         if (purpose.hasSingleRequest()) {
             return "It fails if %s %s. Without that, it does not."
                     .formatted(
@@ -81,9 +102,15 @@ record SerialEpisode(
     }
 
     String basis() {
-        return "Tested by the serial check: it failed on %s, and never %s. The fault was not moved to find a window."
+        String failed =
+                "Tested by the serial check: it failed on "
+                        + Plural.of(anomaly.keys().size(), "key");
+        if (strike == null) {
+            return failed + ", and never while the other workers were paused.";
+        }
+        return "%s, and never %s. The fault was not moved to find a window."
                 .formatted(
-                        Plural.of(anomaly.keys().size(), "key"),
+                        failed,
                         purpose.hasSingleRequest()
                                 ? "without the fault"
                                 : "with the same requests one after the other");

@@ -75,6 +75,11 @@ record ServiceCall(
         return span == null ? 0 : span.exchange().access().transaction();
     }
 
+    /// The thread that sent it; negative if the record does not tell.
+    int thread() {
+        return span == null ? -1 : span.exchange().steps().sent().thread();
+    }
+
     /// The service with the table, key or path.
     String target() {
         return to() + " " + table();

@@ -75,7 +75,13 @@ final class Commands {
                                     : Word.of(step.method())));
         }
         words.add(address(step.target(), server, values));
-        step.headers().forEach((name, text) -> words.add("-H " + header(name, text, values)));
+        step.headers()
+                .forEach((name, text) -> {
+                    // The credentials fill this header, and an empty one would override them.
+                    if (step.credentials().isEmpty() || !name.equalsIgnoreCase("Authorization")) {
+                        words.add("-H " + header(name, text, values));
+                    }
+                });
         if (!step.credentials().isEmpty()) {
             String[] both = step.credentials().split(":", 2);
             Word user = placeholders.fill(new Word(), "", both[0], Encoding.TEXT, values).text(":");

@@ -56,12 +56,14 @@ public final class FindingScript {
     private final Case found;
     private final Commands commands = new Commands();
     private final ScriptClients clients;
+    private final RecordedAnswers recorded;
 
     private FindingScript(
             RequestTemplates templates, History history, int clientCount, Case found) {
         this.templates = templates;
         this.history = history;
         this.found = found;
+        recorded = new RecordedAnswers(history, templates.starts());
         clients = new ScriptClients(templates, commands, clientCount);
     }
 
@@ -243,7 +245,10 @@ public final class FindingScript {
                 "One attempt. $1 is ab or ba for one request after the other, or else the seconds by which b starts after a.");
         commands.lines.add("attempt() {");
         List<TableQuery> queries = beginQueries();
-        preparing.forEach(operation -> add(operation, "last"));
+        for (Operation operation : preparing) {
+            add(operation, "last");
+            expect(operation, "last", operation).ifPresent(commands.lines::add);
+        }
         List<String> answers = new ArrayList<>();
         for (String name : List.of("a", "b")) {
             Operation operation = found.culprits.get(answers.size());
@@ -254,6 +259,10 @@ public final class FindingScript {
         }
         commands.lines.add(
                 "case $1 in ab) a; b ;; ba) b; a ;; *) a & { sleep \"$1\"; b; } & wait ;; esac");
+        EpisodeRecord ab = reference(preparing, found.culprits);
+        EpisodeRecord ba = reference(preparing, found.culprits.reversed());
+        expectOrder("ab", found.culprits, ab);
+        expectOrder("ba", found.culprits.reversed(), ba);
         addPause();
         sequel().forEach(operation -> add(operation, "last"));
         Word result =
@@ -266,6 +275,8 @@ public final class FindingScript {
         for (Operation read : reads) {
             String response = commands.newFile("read");
             add(read, response);
+            expectRead("ab", read, response, ab);
+            expectRead("ba", read, response, ba);
             List<String> paths = fields().filter(path -> isOf(path, read)).toList();
             List<Step> steps = clients.stepsOf(read);
             if (paths.isEmpty()
@@ -295,6 +306,57 @@ public final class FindingScript {
                         && found.anomaly.contradiction() != null
                         && found.anomaly.contradiction().isShownByBothOrders();
         commands.lines.add("compare " + (canJudge ? "judge" : "print"));
+    }
+
+    private @Nullable EpisodeRecord reference(List<Operation> preparing, List<Operation> order) {
+        return recorded.referenceWith(
+                        Stream.concat(preparing.stream(), order.stream())
+                                .filter(operation -> !templates.starts().contains(operation.f()))
+                                .toList())
+                .orElse(null);
+    }
+
+    /// The command that notes a response which differs from that to a recorded operation. None unless both are those of HTTP.
+    private Optional<String> expect(Operation sent, String response, Operation inRun) {
+        return recorded.of(inRun)
+                .filter(answer -> !clients.stepsOf(sent).isEmpty())
+                .map(answer ->
+                        "expect %s %s \"%s\""
+                                .formatted(
+                                        Word.of(Secrets.KNOWN.masked(sent.f())),
+                                        Word.of(answer),
+                                        answer(sent, response)));
+    }
+
+    private void addForOrder(String order, String command) {
+        commands.lines.add("[ \"$1\" != %s ] || %s".formatted(order, command));
+    }
+
+    /// Without a reference, only the first request of an order is known: it succeeds if both did in the race.
+    private void expectOrder(
+            String order, List<Operation> pair, @Nullable EpisodeRecord reference) {
+        List<Operation> inRun =
+                Optional.ofNullable(reference)
+                        .map(recorded::requestsOf)
+                        .map(requests -> requests.subList(requests.size() - 2, requests.size()))
+                        .orElseGet(() ->
+                                pair.stream().allMatch(one -> one.outcome() == Outcome.OK)
+                                        ? pair.subList(0, 1)
+                                        : List.of());
+        for (int i = 0; i < inRun.size(); i++) {
+            expect(pair.get(i), order.substring(i, i + 1), inRun.get(i))
+                    .ifPresent(command -> addForOrder(order, command));
+        }
+    }
+
+    private void expectRead(
+            String order, Operation read, String response, @Nullable EpisodeRecord reference) {
+        Stream.ofNullable(reference)
+                .flatMap(episode -> episode.reads(history).stream())
+                .filter(inRun -> nameOf(inRun).equals(nameOf(read)))
+                .limit(1)
+                .flatMap(inRun -> expect(read, response, inRun).stream())
+                .forEach(command -> addForOrder(order, command));
     }
 
     private String answer(Operation operation, String response) {

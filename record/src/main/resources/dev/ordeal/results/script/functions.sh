@@ -13,6 +13,9 @@ answer() {
   echo done
 }
 
+# Notes it if the request $1 has not got the answer $2 of the run, but $3.
+expect() { [ "$2" = "$3" ] || echo "  $1: $3, but in the run: $2" >> unexpected; }
+
 # Stores a value of a response as JSON, in the file $1.
 keep() { cat > "$1"; grep -qv '^null$' "$1" || echo "A response lacks the value for $1." >&2; }
 
@@ -61,6 +64,7 @@ field() {
 compare() {
   n=$((n + 1)); ab=$(attempt ab); n=$((n + 1)); again=$(attempt ab); n=$((n + 1)); ba=$(attempt ba)
   printf 'a, then b: %s\nb, then a: %s\n' "$ab" "$ba"
+  [ ! -s unexpected ] || { echo 'One at a time, the requests are not answered as in the run, so the script cannot test them:'; sort -u unexpected; exit 2; }
   [ "$ab" = "$again" ] || set -- print
   round=0
   while [ "$round" -lt "${ATTEMPTS:-30}" ]; do

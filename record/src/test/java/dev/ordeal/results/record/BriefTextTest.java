@@ -19,7 +19,23 @@ final class BriefTextTest {
                                 "UPDATE seat SET note = '" + "x".repeat(500) + "' WHERE id = 7",
                                 80))
                 .startsWith("UPDATE seat SET note")
-                .endsWith("… WHERE id = 7")
+                .endsWith("…' WHERE id = 7")
                 .hasSizeLessThan(80);
+    }
+
+    @Test
+    void aShortenedStatementIsWellFormed() {
+        String statement =
+                "SELECT (SELECT max(s.n) FROM seat s WHERE s.event = e.id) AS last_seat, e.name FROM event e JOIN hall h ON h.id = e.hall"
+                        + " WHERE e.note <> 'sold (from the box office' AND (e.state IN ('open', 'nearly full') OR h.size > 1000)";
+
+        for (int max = 40; max < statement.length(); max++) {
+            String brief = BriefText.ofSql(statement, max);
+            String bare = brief.replaceAll("'[^']*'", "");
+
+            assertThat(brief).startsWith("SELECT … FROM event e JOIN hall h ON h.id =");
+            assertThat(bare).as(brief).doesNotContain("'");
+            assertThat(bare.replace("(", "")).as(brief).hasSameSizeAs(bare.replace(")", ""));
+        }
     }
 }

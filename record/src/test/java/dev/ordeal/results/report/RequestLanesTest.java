@@ -110,8 +110,8 @@ final class RequestLanesTest {
                 .containsSubsequence(
                         "#0 web → db: SELECT event ⇒ … name=a, closed=0",
                         "#0 sent UPDATE event, which was held back",
-                        "#1 web → db: UPDATE event SET name = a, closed = 1 and 3 more columns WHERE id = 7",
-                        "#0 web → db: UPDATE event SET name = b, closed = 0 and 3 more columns WHERE id = 7");
+                        "#1 web → db: UPDATE event SET name = 'a', closed = 1, … WHERE id = 7",
+                        "#0 web → db: UPDATE event SET name = 'b', closed = 0, … WHERE id = 7");
     }
 
     @Test

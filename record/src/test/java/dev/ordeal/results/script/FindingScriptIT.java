@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.declared.RequestTemplates;
 import dev.ordeal.checker.declared.RequestTemplates.Body;
 import dev.ordeal.checker.declared.RequestTemplates.Kept;
@@ -16,6 +17,8 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.serial.Anomaly;
+import dev.ordeal.checker.serial.Purpose;
+import dev.ordeal.checker.serial.SerialKeys;
 import dev.ordeal.checker.serial.Variant;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.results.report.Markdown;
@@ -25,6 +28,7 @@ import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,6 +53,11 @@ final class FindingScriptIT {
 
     /// The server forgets the second like of the key that it sees as the one with this number.
     private int losingKey;
+
+    /// It answers these methods with HTTP 401, unless the request has this header.
+    private String protectedMethods = "";
+
+    private String authorization = "";
 
     @BeforeEach
     void start() throws IOException {
@@ -81,7 +90,11 @@ final class FindingScriptIT {
         byte[] body =
                 StoredJson.JSON.writeValueAsBytes(
                         Map.of("id", 7, "text", draft, "likes", likes.getOrDefault(path, 0)));
-        exchange.sendResponseHeaders(200, body.length);
+        boolean isRefused =
+                protectedMethods.contains(exchange.getRequestMethod())
+                        && !authorization.equals(
+                                exchange.getRequestHeaders().getFirst("Authorization"));
+        exchange.sendResponseHeaders(isRefused ? 401 : 200, body.length);
         try (exchange) {
             exchange.getResponseBody().write(body);
         }
@@ -212,7 +225,68 @@ final class FindingScriptIT {
     void aRaceIsRepeatedOnFreshKeysUntilItsResultIsLikeNoOrder(
             int losing, String exit, String verdict) throws IOException, InterruptedException {
         losingKey = losing;
-        History history = history("like", "like", "item");
+
+        assertThat(run(raceOfLikes(step("POST /likes/{key}", Map.of(), NO_BODY))))
+                .startsWith(exit)
+                .contains("a, then b: done and done; item/likes: [2]", verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POST, like", "GET, item"})
+    void aScriptWhoseSerialRequestsAreRefusedClaimsNothing(String method, String operation)
+            throws IOException, InterruptedException {
+        protectedMethods = method;
+
+        assertThat(run(raceOfLikes(step("POST /likes/{key}", Map.of(), NO_BODY))))
+                .startsWith("exit 2")
+                .contains(operation + ": HTTP 401, but in the run: done")
+                .doesNotContain("Not reproduced");
+    }
+
+    @Test
+    void basicAuthIsNotOverriddenByItsEmptyHeader() throws IOException, InterruptedException {
+        protectedMethods = "POST";
+        authorization =
+                "Basic " + Base64.getEncoder().encodeToString("ann:typed-in".getBytes(UTF_8));
+        Step like =
+                new Step(
+                        "POST",
+                        "/likes/{key}",
+                        Map.of("Authorization", ""),
+                        "ann:Canary-7f3k9q",
+                        NO_BODY,
+                        new Reading(List.of(), "", List.of(), 0, ""));
+
+        assertThat(run(raceOfLikes(like))).startsWith("exit 0").contains("Not reproduced");
+    }
+
+    /// The history has the race, and then a reference.
+    private static FindingScript.Script raceOfLikes(Step like) {
+        HistoryInMemory log = new HistoryInMemory();
+        List<String> names = List.of("like", "like", "item", "like", "like", "item");
+        for (int i = 0; i < names.size(); i++) {
+            String key = SerialKeys.key(i / 3);
+            log.invoke(10L * i, i, names.get(i), key, new Result.Unknown(), null, null, 0);
+            log.ok(10L * i + 1, i, names.get(i), key, new Result.Unknown(), History.NO_VERSION);
+        }
+        log.nemesis(
+                new EpisodeRecord(
+                                1,
+                                Purpose.REFERENCE.label(),
+                                SerialKeys.key(1),
+                                "",
+                                false,
+                                EpisodeRecord.Ending.COMPLETED,
+                                "",
+                                30,
+                                40,
+                                45,
+                                45,
+                                50,
+                                55,
+                                false)
+                        .event());
+        History history = log.history();
         Anomaly anomaly =
                 new Anomaly(
                         "like + like",
@@ -229,7 +303,7 @@ final class FindingScriptIT {
         RequestTemplates templates =
                 new RequestTemplates(
                         Map.of(
-                                "like", template(step("POST /likes/{key}", Map.of(), NO_BODY)),
+                                "like", template(like),
                                 "item", template(step("GET /likes/{key}", Map.of(), NO_BODY))),
                         List.of(),
                         List.of(),
@@ -241,8 +315,6 @@ final class FindingScriptIT {
                 new FindingScript.Case(
                         history.operations().subList(0, 2), true, List.of(), anomaly);
 
-        assertThat(run(FindingScript.of(templates, history, 1, race)))
-                .startsWith(exit)
-                .contains("a, then b: done and done; item/likes: [2]", verdict);
+        return FindingScript.of(templates, history, 1, race);
     }
 }

@@ -50,11 +50,13 @@ final class SearchText {
                 .forEach(doubt ->
                         out.printf(
                                 "  %s without a verdict, such as %s: %s%n",
-                                doubt.tries(), doubt.plan(), Printable.line(doubt.cause())));
+                                doubt.tries() + (doubt.tries() == 1 ? " try" : " tries"),
+                                doubt.plan(),
+                                Printable.line(doubt.cause())));
         for (List<Discovery> bug : Discovery.byBug(summary.discoveries())) {
             if (bug.size() > 1) {
                 out.printf(
-                        "  one bug in %s pairs, which damage %s:%n",
+                        "  one bug in %s findings, which damage %s:%n",
                         bug.size(), Printable.line(bug.getFirst().damage()));
             }
             String indent = bug.size() > 1 ? "    " : "  ";

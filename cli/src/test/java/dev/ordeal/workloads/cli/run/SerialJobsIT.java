@@ -14,9 +14,16 @@ final class SerialJobsIT {
             "explore operations --system DIR/ordeal.yaml --results DIR/results --seed 1 --shrink 0s ";
     private static final String RETEST = "retest DIR/kept.json --results DIR/results";
 
+    private static final String SCANS = "scans: {at: end, http: \"GET /{key}/scans\"}";
+
     @TempDir private Path directory;
 
     private DescribedService parcels(String bug, String operation) throws IOException {
+        return parcels(bug, operation, "");
+    }
+
+    private DescribedService parcels(String bug, String operation, String worker)
+            throws IOException {
         DescribedService service = new DescribedService(directory);
         service.write(
                 "parcels.py",
@@ -25,13 +32,19 @@ final class SerialJobsIT {
                 services:
                   redis: {start: [redis-server, --protected-mode, "no", --dir, "{data}", --save, "", --appendonly, "%s", --appendfsync, always, --hz, "1"], ports: [6379]}
                   api: {start: [python3, -S, parcels.py, %s], ports: {client: 8000}, after: [redis]}
+                  %s
                 serial: true
-                settle: 1s
+                settle: %s
                 operations:
                   %s
                   parcel: {at: end, http: "GET /{key}"}
                 """
-                        .formatted(bug.equals("volatile") ? "no" : "yes", bug, operation));
+                        .formatted(
+                                bug.equals("volatile") ? "no" : "yes",
+                                bug,
+                                worker,
+                                worker.isEmpty() ? "1s" : "3s",
+                                operation));
         return service;
     }
 
@@ -46,6 +59,32 @@ final class SerialJobsIT {
                 .contains("while the job of `send` is held back");
         faulty.ordeal(0, "keep DIR/results/latest DIR/kept.json");
         assertThat(parcels("none", operations).ordeal(0, RETEST)).contains("not found again");
+    }
+
+    @Test
+    void anUpdateThatOnlyAUsedKeyGetsIsRaced() throws IOException {
+        assertThat(
+                        parcels("none", "scan: {http: \"POST /{key}/scan\"}\n  " + SCANS)
+                                .ordeal(1, EXPLORE + "--faults hold --tries 8"))
+                .containsPattern(
+                        "VIOLATED: lost update: in scan . scan.*scans/count is .2.. One at a time, it is .3.")
+                .contains("accept: {scan + scan (identical): scans/count}");
+    }
+
+    @Test
+    void twoWorkersThatTakeTheSameJobAreComparedWithOne() throws IOException {
+        DescribedService service =
+                parcels(
+                        "none",
+                        "announce: {http: \"POST /{key}/announce\"}\n  " + SCANS,
+                        "courier: {start: [python3, -S, parcels.py, courier], count: 2, after: [api]}");
+
+        assertThat(service.ordeal(1, EXPLORE + "--faults hold --tries 8"))
+                .containsPattern("VIOLATED.*announce . background job.*With only one worker")
+                .contains(
+                        "Each job read `announced` before the `DEL announced` by the other took effect.");
+        service.ordeal(0, "keep DIR/results/latest DIR/kept.json");
+        service.ordeal(1, RETEST);
     }
 
     @Test

@@ -1,6 +1,7 @@
 """Parcels in Redis. Sending one starts a job that ships it, and it can be recalled until then.
 
 With the argument `unchecked`, the job does not notice a recall after its read. With `swallowing`, a failed weighing is acknowledged.
+With `courier`, the program is a worker that collects the announced parcel at each full second, without claiming it first.
 """
 import json
 import socket
@@ -36,6 +37,13 @@ def serve(key: str, action: str = "", weighing: str = "", other: str = "") -> tu
     if action == "send":
         redis("SET", state, "waiting", "NX")
         threading.Thread(target=ship, args=[state]).start()
+    elif action == "announce":
+        redis("SET", "announced", key)
+    elif action == "scan":
+        if redis("SETNX", "scans:" + key, "1") == "0":
+            redis("SET", "scans:" + key, str(int(redis("GET", "scans:" + key)) + 1))
+    elif action == "scans":
+        return 200, {"count": redis("GET", "scans:" + key)}
     elif action == "recall":
         return (200 if redis("EVAL", RECALL, "1", state) == "1" else 409), {}
     elif action == "weights":
@@ -58,5 +66,11 @@ class Parcels(BaseHTTPRequestHandler):
 
     do_POST = do_PUT = do_GET
 
+
+while BUG == "courier":
+    time.sleep(1 - time.time() % 1)
+    if parcel := redis("GET", "announced"):
+        redis("INCR", "scans:" + parcel)
+        redis("DEL", "announced")
 
 ThreadingHTTPServer(("", 8000), Parcels).serve_forever()

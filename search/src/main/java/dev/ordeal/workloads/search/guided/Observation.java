@@ -1,11 +1,13 @@
 package dev.ordeal.workloads.search.guided;
 
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.serial.Anomaly;
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.results.report.Summary;
 import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.search.application.Measurements;
@@ -43,7 +45,8 @@ record Observation(
 
     static Observation of(Try done) {
         History history = done.outcome().history();
-        ExitCode result = done.result();
+        Measurements measured = Measurements.of(done.plan(), done.outcome());
+        ExitCode result = isCompleteSurvey(done, measured) ? ExitCode.VALID : done.result();
         Judgement judgement = done.outcome().judgement();
         String verdict = Summary.withoutRows(judgement.verdict().sentence(), judgement);
         String sentence =
@@ -66,7 +69,20 @@ record Observation(
                 history.endNanos(),
                 outage(history),
                 Features.of(done.plan(), done.outcome()),
-                Measurements.of(done.plan(), done.outcome()));
+                measured);
+    }
+
+    /// The serial check has nothing to compare in a survey. Like any other survey, it is valid if it ran to its end and its other checks hold.
+    private static boolean isCompleteSurvey(Try done, Measurements measured) {
+        SerialLesson lesson = measured.serial();
+        return done.result() == ExitCode.UNDECIDED
+                && done.doubt().isEmpty()
+                && lesson != null
+                && lesson.isOfCompleteSurvey()
+                && done.outcome().judgement().findings().stream()
+                        .allMatch(finding ->
+                                finding.check().equals(SerialCheck.NAME)
+                                        || finding.verdict() instanceof Verdict.Valid);
     }
 
     private static String causeOf(String sentence) {

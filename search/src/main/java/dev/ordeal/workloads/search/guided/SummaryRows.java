@@ -119,27 +119,35 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
         if (experiments.isEmpty()) {
             return Optional.of(heading(kind) + ": not surveyed yet").filter(row -> isUnlisted);
         }
-        StringBuilder row =
-                new StringBuilder(
-                        "%s: %s of %s done"
-                                .formatted(
-                                        heading(kind),
-                                        count(experiments, ListedExperiment::hasResult),
-                                        experiments.size()));
+        List<String> parts = new ArrayList<>();
+        for (State state :
+                List.of(
+                        State.PASSED,
+                        State.VIOLATED,
+                        State.SUSPECTED,
+                        State.NOT_COMPARABLE,
+                        State.PENDING)) {
+            long count = count(experiments, experiment -> experiment.state() == state);
+            if (count > 0) {
+                parts.add(count + " " + words(kind, state));
+            }
+        }
         long inherited =
                 count(
                         experiments,
                         experiment -> experiment.state() == State.PASSED && experiment.runs() == 0);
-        if (inherited > 0) {
-            row.append(" (%s in earlier searches of this build)".formatted(inherited));
-        }
-        for (State state : List.of(State.VIOLATED, State.SUSPECTED, State.NOT_COMPARABLE)) {
-            long count = count(experiments, experiment -> experiment.state() == state);
-            if (count > 0) {
-                row.append(", %s %s".formatted(count, words(kind, state)));
-            }
-        }
-        return Optional.of(row + (isUnlisted ? "; a shard has not surveyed its part yet" : ""));
+        return Optional.of(
+                "%s: %s of %s done (experiments: %s)%s%s"
+                        .formatted(
+                                heading(kind),
+                                count(experiments, ListedExperiment::hasResult),
+                                experiments.size(),
+                                String.join(", ", parts),
+                                inherited > 0
+                                        ? "; %s passed in earlier searches of this build"
+                                                .formatted(inherited)
+                                        : "",
+                                isUnlisted ? "; a shard has not surveyed its part yet" : ""));
     }
 
     static String words(Kind kind, State state) {

@@ -130,6 +130,10 @@ public record SerialLesson(
         return new SerialLesson(other, pairs, samples, successes, otherJobs, metRateLimit);
     }
 
+    public boolean isOfCompleteSurvey() {
+        return problem.isEmpty() && !samples.isEmpty();
+    }
+
     private SerialLesson orProblem(String graver) {
         return graver.isEmpty() ? this : withProblem(graver);
     }

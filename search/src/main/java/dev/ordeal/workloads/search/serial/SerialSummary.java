@@ -3,6 +3,7 @@ package dev.ordeal.workloads.search.serial;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.workloads.search.experiment.Account;
 import dev.ordeal.workloads.search.experiment.ListedExperiment;
 import dev.ordeal.workloads.search.experiment.ListedExperiment.Kind;
@@ -91,7 +92,19 @@ public record SerialSummary(
         return Stream.of(passed, violated, suspected, notCompared, notReached)
                         .allMatch(List::isEmpty)
                 ? "Serial check: no operation changes anything, so nothing was compared"
-                : "Serial check of races and retries: " + counts();
+                : "Serial check of races and retries: %s (of %s)"
+                        .formatted(
+                                counts(),
+                                Plural.plain(
+                                        Stream.of(
+                                                        passed,
+                                                        violated,
+                                                        suspected,
+                                                        notCompared,
+                                                        notReached)
+                                                .mapToInt(List::size)
+                                                .sum(),
+                                        "pair"));
     }
 
     public String counts() {

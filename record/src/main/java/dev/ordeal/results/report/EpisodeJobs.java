@@ -1,0 +1,51 @@
+package dev.ordeal.results.report;
+
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.results.record.Mentions;
+import dev.ordeal.results.record.RecordedExchange;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Finds the calls of the jobs in a serial episode that no trace leads to. Only one key is in use during an episode, so its time tells
+/// what a shared id tells elsewhere.
+final class EpisodeJobs {
+    /// How long before its hold a job may have begun.
+    private static final long LEAD_NANOS = 100_000_000L;
+
+    private EpisodeJobs() {}
+
+    /// The calls that name the key, or else the writes, each with its transaction and with the read that led to it.
+    static List<ServiceCall> of(ReportedRun run, SerialEpisode episode) {
+        Operation first = episode.pair().getFirst();
+        // A job that the request overtakes was held before the request was sent.
+        long fromNanos =
+                episode.strikes().stream()
+                        .mapToLong(strike -> strike.fromNanos() - LEAD_NANOS)
+                        .reduce(first.invokedNanos(), Math::min);
+        List<ServiceCall> unlinked =
+                run.calls().stream()
+                        .filter(call ->
+                                call.sentNanos() >= fromNanos
+                                        && call.sentNanos() < episode.readsNanos())
+                        .filter(call -> call.operation() < 0 && !run.isFromClient(call))
+                        .toList();
+        Predicate<ServiceCall> namesKey = call -> Mentions.hasWord(call.text(), first.key());
+        Predicate<ServiceCall> isWork =
+                unlinked.stream().anyMatch(namesKey)
+                        ? namesKey
+                        : call -> call.is(RecordedExchange::isWrite);
+        Set<ServiceCall> calls = new LinkedHashSet<>();
+        for (ServiceCall work : unlinked.stream().filter(isWork).toList()) {
+            calls.addAll(work.transactionAmong(unlinked));
+            unlinked.subList(0, unlinked.indexOf(work)).reversed().stream()
+                    .filter(earlier -> earlier.from().equals(work.from()))
+                    .limit(1)
+                    .filter(earlier ->
+                            earlier.is(RecordedExchange::isRead) && earlier.readsFrom(work))
+                    .forEach(calls::add);
+        }
+        return List.copyOf(calls);
+    }
+}
