@@ -86,7 +86,11 @@ final class Pairings {
     private Set<List<?>> paths(Surveyed a, Surveyed b) {
         return Stream.of(a, b)
                 .<List<?>>map(one ->
-                        List.of(one.request(), changesData(one) ? one.trace().path() : Set.of()))
+                        List.of(
+                                one.request(),
+                                changesData(one)
+                                        ? one.trace().path(survey.periodicCalls())
+                                        : Set.of()))
                 .collect(Collectors.toSet());
     }
 

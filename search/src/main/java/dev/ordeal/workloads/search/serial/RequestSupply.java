@@ -31,6 +31,9 @@ final class RequestSupply {
 
     private static final long JOB_MARGIN_NANOS = 50_000_000L;
 
+    /// A job that is not done at once has probably waited for a poll, and the next one may wait for a whole period.
+    private static final long POLL_NANOS = 1_000_000_000L;
+
     final SerialCheck check;
     final RowReads rows;
     private final DescribedWorkload workload;
@@ -199,12 +202,11 @@ final class RequestSupply {
 
     /// Lets all further episodes wait for jobs that end so long after their requests. Nothing changes for 0.
     void awaitJobs(long jobNanos) {
-        gapNanos =
-                Math.max(
-                        gapNanos,
-                        jobNanos == 0
-                                ? 0
-                                : Math.min(settleNanos(), 2 * jobNanos + JOB_MARGIN_NANOS));
+        if (jobNanos > 0) {
+            long longestNanos =
+                    Math.max(2 * jobNanos, jobNanos > JOB_MARGIN_NANOS ? POLL_NANOS : 0);
+            gapNanos = Math.max(gapNanos, Math.min(settleNanos(), longestNanos + JOB_MARGIN_NANOS));
+        }
     }
 
     /// Whether a fault may delay a job beyond its episode, whose effects at stubs or rows could then count for another one.

@@ -6,11 +6,13 @@ import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.search.serial.Pairing.Sequence;
 import dev.ordeal.workloads.search.serial.RequestSupply.Copy;
 import dev.ordeal.workloads.search.serial.SerialLesson.Sample;
+import dev.ordeal.workloads.search.trace.Step;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -91,6 +93,7 @@ final class RequestSurvey {
     private final Deque<Surveyed> waitingWriters = new ArrayDeque<>();
 
     private final Set<RivalWorkers> rivalWorkers = new LinkedHashSet<>();
+    private final Set<Step.Name> periodicCalls = new HashSet<>();
     private final List<Surveyed> plannedWriters = new ArrayList<>();
     private final Set<Probe> plannedProbes = new LinkedHashSet<>();
 
@@ -236,6 +239,10 @@ final class RequestSurvey {
                 hasBegun ? learnUsedKeys(survey, lesson) : learnFirst(survey, lesson);
         hasBegun = true;
         rivalWorkers.addAll(lesson.otherJobs().rivals());
+        Stream.concat(
+                        lesson.otherJobs().slow().stream(),
+                        lesson.otherJobs().ofStart().job().stream())
+                .forEach(call -> periodicCalls.add(call.name()));
         found.forEach(one -> {
             surveyed.put(one.request, one);
             supply.awaitJobs(one.footprint().jobNanos());
@@ -449,6 +456,11 @@ final class RequestSurvey {
     boolean worksForOtherUser(Surveyed one) {
         String key = keysOfOtherUser.get(one.request);
         return key != null && !first.successes().containsKey(key);
+    }
+
+    /// The calls that some try of the survey has seen without a request that could have caused them.
+    Set<Step.Name> periodicCalls() {
+        return Collections.unmodifiableSet(periodicCalls);
     }
 
     List<RivalWorkers> rivalWorkers() {

@@ -129,11 +129,13 @@ public record StrikePoints(
 
     /// Tells the paths of one request apart. Two paths are the same if they have the same calls and holds, and their jobs the same writes,
     /// so a loop that only reads more rows makes no new one.
-    Set<?> path() {
+    ///
+    /// @param periodic the calls that workers also make unasked, which a trace has by chance
+    Set<?> path(Set<Step.Name> periodic) {
         return Stream.<Stream<?>>of(
                         holds.stream().map(point -> point.ranked(0)),
                         footprint.own().stream().map(Footprint.Call::name),
-                        writeNames.stream())
+                        writeNames.stream().filter(write -> !periodic.contains(write)))
                 .flatMap(part -> part)
                 .collect(Collectors.toSet());
     }
