@@ -2,6 +2,7 @@ package dev.ordeal.results.record;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.linear.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,18 +61,6 @@ public final class Mentions {
 
     /// Whether the text has this value, and not only as a part of a longer word.
     public static boolean hasWord(String text, @Nullable Object value) {
-        String word = Objects.toString(value, "");
-        for (int start = text.indexOf(word);
-                start >= 0 && !word.isEmpty();
-                start = text.indexOf(word, start + 1)) {
-            if (!isInWord(text, start - 1) && !isInWord(text, start + word.length())) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean isInWord(String text, int index) {
-        return index >= 0 && index < text.length() && Character.isLetterOrDigit(text.charAt(index));
+        return Words.contains(text, Objects.toString(value, ""));
     }
 }
