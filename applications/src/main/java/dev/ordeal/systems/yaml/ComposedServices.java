@@ -1,5 +1,6 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.nemesis.cluster.RevisionCache;
 import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.Services;
@@ -81,7 +82,7 @@ public final class ComposedServices {
                 new ComposeFile(
                         paths,
                         path -> parsed.computeIfAbsent(path, YamlFile::new),
-                        System.getenv(),
+                        RevisionCache.variablesFor(paths.getFirst(), System.getenv()),
                         without);
         readMore.accept(file);
         List<String> problems =

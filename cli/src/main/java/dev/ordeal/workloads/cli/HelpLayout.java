@@ -50,7 +50,7 @@ enum HelpLayout {
                     new Group(
                             "Search and seeds",
                             "--budget --tries --seed --seeds --keep-going --resume --known --around --shrink --shard --master"),
-                    new Group("Faults", "--faults --upgrade-from --pace --disk"),
+                    new Group("Faults", "--faults --upgrade-from --skip-unchanged --pace --disk"),
                     new Group("Load", "--time --clients --rate --keys --fixed-keys --timeout"),
                     new Group(
                             "Checks and output",

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /// Changes the versions of a live cluster's nodes. Its caller stops and starts them, as for the fault `stop`. Called on the scheduler's thread.
 public final class Deployer {
@@ -64,7 +63,11 @@ public final class Deployer {
         return workers.ask(() -> {
             TestedSystem target = versions.systemOf(version);
             Set<NodeId> differing = new TreeSet<>();
-            host.runOutside(() -> differing.addAll(differingMachines()));
+            host.runOutside(() ->
+                    differing.addAll(
+                            new VersionDifferences(
+                                            versions, host::inside, host.haveDifferentImages())
+                                    .machines()));
             if (differing.isEmpty()) {
                 return new Changes(List.of(), List.of());
             }
@@ -74,31 +77,19 @@ public final class Deployer {
                             .filter(node -> versions.has(target, node) || !versions.isAbsent(node))
                             .map(node -> change(node, target))
                             .toList(),
-                    jobsOf(target));
+                    versions.jobsOf(target));
         });
-    }
-
-    private List<NodeId> differingMachines() {
-        List<Job> oldJobs = jobsOf(versions.old());
-        return Stream.concat(
-                        spec.ids().stream().filter(new VersionDifferences(versions, host)::affect),
-                        jobsOf(versions.current()).stream()
-                                .filter(job ->
-                                        oldJobs.stream()
-                                                .allMatch(
-                                                        old -> VersionDifferences.differ(old, job)))
-                                .map(Job::machine))
-                .toList();
     }
 
     private Change change(NodeId node, TestedSystem target) {
         String service = spec.services().of(node).name();
         if (!versions.has(target, node)) {
-            return new Change(node, service, Turn.REMOVAL, 0, jobsOf(target));
+            return new Change(node, service, Turn.REMOVAL, 0, versions.jobsOf(target));
         }
         int depth = depth(target, node);
         if (versions.isAbsent(node)
-                || jobsOf(target).stream().anyMatch(job -> needs(target, job.machine(), node))) {
+                || versions.jobsOf(target).stream()
+                        .anyMatch(job -> needs(target, job.machine(), node))) {
             return new Change(node, service, Turn.PREREQUISITE, depth, jobsBefore(target, node));
         }
         return new Change(
@@ -106,7 +97,7 @@ public final class Deployer {
                 service,
                 hasCompleted(node) ? Turn.ONE_SHOT : Turn.ANY_TIME,
                 depth,
-                jobsOf(target));
+                versions.jobsOf(target));
     }
 
     private Set<NodeId> dependencies(TestedSystem system, NodeId machine) {
@@ -128,13 +119,6 @@ public final class Deployer {
     private boolean needs(TestedSystem system, NodeId machine, NodeId node) {
         return dependencies(system, machine).stream()
                 .anyMatch(other -> other.equals(node) || needs(system, other, node));
-    }
-
-    private List<Job> jobsOf(TestedSystem system) {
-        return system.services(spec.nodes()).nodes().stream()
-                .flatMap(node -> jobsBefore(system, node).stream())
-                .distinct()
-                .toList();
     }
 
     private static List<Job> jobsBefore(TestedSystem system, NodeId node) {

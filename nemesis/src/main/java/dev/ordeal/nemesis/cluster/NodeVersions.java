@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.cluster;
 
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
@@ -81,6 +82,16 @@ public final class NodeVersions {
 
     boolean has(TestedSystem system, NodeId node) {
         return system.services(count).nodes().contains(node);
+    }
+
+    /// The one-shot services that run before some node of a version.
+    List<FromImages.Job> jobsOf(TestedSystem system) {
+        return system instanceof FromImages images
+                ? system.services(count).nodes().stream()
+                        .flatMap(node -> images.jobsBefore(node).stream())
+                        .distinct()
+                        .toList()
+                : List.of();
     }
 
     private Version versionOf(NodeId node) {

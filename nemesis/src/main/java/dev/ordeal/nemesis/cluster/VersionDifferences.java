@@ -5,26 +5,46 @@ import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Launch;
+import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Tells which nodes and jobs differ between two versions. In doubt they do. It reads real files.
-record VersionDifferences(NodeVersions versions, NodeHost host) {
+///
+/// @param placements those with which the nodes are launched
+/// @param haveDifferentImages for a cluster whose nodes all run in one image
+record VersionDifferences(
+        NodeVersions versions,
+        Function<NodeId, Placement> placements,
+        boolean haveDifferentImages) {
     /// Any other file may be a program, and load further files of the project.
     private static final Pattern SETTINGS =
             Pattern.compile(".*\\.(conf|cfg|cnf|ini|json|properties|toml|xml|ya?ml)");
 
-    boolean affect(NodeId node) {
-        if (!versions.isInBoth(node) || host.haveDifferentImages()) {
+    /// The nodes that differ, and the jobs of the new version that the old one does not have in the same form.
+    Set<NodeId> machines() {
+        List<FromImages.Job> oldJobs = versions.jobsOf(versions.old());
+        Set<NodeId> machines = new TreeSet<>();
+        versions.services().nodes().stream().filter(this::affect).forEach(machines::add);
+        versions.jobsOf(versions.current()).stream()
+                .filter(job -> oldJobs.stream().allMatch(old -> differ(old, job)))
+                .forEach(job -> machines.add(job.machine()));
+        return machines;
+    }
+
+    private boolean affect(NodeId node) {
+        if (!versions.isInBoth(node) || haveDifferentImages) {
             return true;
         }
-        Launch before = versions.old().launch(host.inside(node));
-        Launch after = versions.current().launch(host.inside(node));
+        Launch before = versions.old().launch(placements.apply(node));
+        Launch after = versions.current().launch(placements.apply(node));
         if (versions.old() instanceof FromImages old
                 && versions.current() instanceof FromImages current) {
             return differ(
@@ -48,7 +68,7 @@ record VersionDifferences(NodeVersions versions, NodeHost host) {
                                         oldProject.resolve(file), project.resolve(file)));
     }
 
-    static boolean differ(FromImages.Job one, FromImages.Job other) {
+    private static boolean differ(FromImages.Job one, FromImages.Job other) {
         List<Container.Volume> before = one.container().volumes();
         List<Container.Volume> after = other.container().volumes();
         return !text(one.launch()).equals(text(other.launch()))

@@ -3,7 +3,8 @@ package dev.ordeal.workloads.session;
 import dev.ordeal.nemesis.cluster.LocalShell;
 import dev.ordeal.nemesis.cluster.OldVersionException;
 import dev.ordeal.nemesis.cluster.ProjectTree;
-import dev.ordeal.nemesis.cluster.UserCache;
+import dev.ordeal.nemesis.cluster.ResultsDirectories;
+import dev.ordeal.nemesis.cluster.RevisionCache;
 import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.results.record.Folders;
 import java.io.IOException;
@@ -11,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.HexFormat;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +23,21 @@ import java.util.stream.Stream;
 /// @param root of the working tree
 record Checkout(Path root, String commit) {
     private static final Duration GIT_LIMIT = Duration.ofMinutes(10);
+
+    /// It runs no hook or file system monitor of the repository.
+    private static final List<String> GIT =
+            List.of(
+                    "git",
+                    "-c",
+                    "core.hooksPath=/dev/null",
+                    "-c",
+                    "core.fsmonitor=false",
+                    "-c",
+                    "core.splitIndex=false");
+
+    /// Git sets these for a hook or an alias, which may call Ordeal in another directory or repository.
+    private static final List<String> REPOSITORY_VARIABLES =
+            List.of("GIT_DIR", "GIT_COMMON_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE");
 
     /// It runs no program, so it works inside a simulation.
     static Path rootAbove(Path inside) {
@@ -37,7 +53,6 @@ record Checkout(Path root, String commit) {
             Shell.Exit exit =
                     git(
                             root,
-                            Map.of(),
                             "rev-parse",
                             "--verify",
                             "-q",
@@ -48,7 +63,7 @@ record Checkout(Path root, String commit) {
             }
         }
         boolean isShallow =
-                require(git(root, Map.of(), "rev-parse", "--is-shallow-repository")).equals("true");
+                require(git(root, "rev-parse", "--is-shallow-repository")).equals("true");
         throw new IOException(
                 "the repository %s has no revision \"%s\"%s"
                         .formatted(
@@ -59,18 +74,13 @@ record Checkout(Path root, String commit) {
                                         : ": check its spelling, or run git fetch"));
     }
 
-    /// Each working tree has its own, because it gets that tree's `.env`.
     private Path directory() {
-        return UserCache.directory()
-                .resolve("revisions")
-                .resolve(commit + "-" + HexFormat.of().toHexDigits(root.toString().hashCode()));
+        return RevisionCache.directoryOf(root, commit);
     }
 
-    /// Where it has a file of the working tree. Its top directory keeps its name, from which Compose derives that of the project.
+    /// Where it has a file of the working tree.
     Path pathOf(Path today) {
-        return directory()
-                .resolve(String.valueOf(root.getFileName()))
-                .resolve(root.relativize(today));
+        return RevisionCache.pathIn(directory(), root, today);
     }
 
     /// Does nothing if it exists. Several processes may call it at once.
@@ -85,8 +95,9 @@ record Checkout(Path root, String commit) {
             export(
                     root,
                     commitOf(root, commit),
-                    draft.resolve(directory().relativize(pathOf(root))),
+                    RevisionCache.pathIn(draft, root, root),
                     draft.resolve(".index"));
+            RevisionCache.writeOrigin(draft, root);
             if (!draft.toFile().renameTo(directory().toFile()) && !Files.exists(directory())) {
                 throw new IOException("cannot create " + directory());
             }
@@ -98,21 +109,30 @@ record Checkout(Path root, String commit) {
     /// Includes the submodules that the working tree has initialized.
     private static void export(Path repository, String commit, Path target, Path index)
             throws IOException {
-        Map<String, String> ownIndex = Map.of("GIT_INDEX_FILE", index.toString());
+        String gitDirectory = require(git(repository, "rev-parse", "--absolute-git-dir"));
+        // With the target as its working tree, Git does not read today's .gitattributes.
+        Map<String, String> inTarget =
+                Map.of(
+                        "GIT_DIR",
+                        gitDirectory,
+                        "GIT_WORK_TREE",
+                        target.toString(),
+                        "GIT_INDEX_FILE",
+                        index.toString());
+        Files.createDirectories(target);
         require(
                 git(
-                        repository,
-                        ownIndex,
+                        target,
+                        inTarget,
                         "read-tree",
                         "--no-sparse-checkout",
                         "--no-recurse-submodules",
                         commit));
-        require(git(repository, ownIndex, "checkout-index", "--all", "--prefix=" + target + "/"));
+        require(git(target, inTarget, "checkout-index", "--all"));
         Files.delete(index);
         for (String line :
                 git(
                                 repository,
-                                Map.of(),
                                 "config",
                                 "--blob",
                                 commit + ":.gitmodules",
@@ -123,7 +143,7 @@ record Checkout(Path root, String commit) {
                         .toList()) {
             String path = line.replaceFirst("^.*?\\.path ", "");
             Path submodule = repository.resolve(path);
-            Shell.Exit pinned = git(repository, Map.of(), "rev-parse", commit + ":" + path);
+            Shell.Exit pinned = git(repository, "rev-parse", commit + ":" + path);
             if (pinned.code() == 0 && Files.exists(submodule.resolve(".git"))) {
                 export(
                         submodule,
@@ -135,27 +155,63 @@ record Checkout(Path root, String commit) {
     }
 
     boolean hasCommitted(Path today) throws IOException {
-        return git(root, Map.of(), "cat-file", "-e", commit + ":" + root.relativize(today)).code()
-                == 0;
+        return git(root, "cat-file", "-e", commit + ":" + root.relativize(today)).code() == 0;
     }
 
     boolean isTrackedToday(Path file) throws IOException {
-        return git(
-                                root,
-                                Map.of(),
-                                "ls-files",
-                                "--error-unmatch",
-                                "--",
-                                root.relativize(file).toString())
+        return git(root, "ls-files", "--error-unmatch", "--", root.relativize(file).toString())
                         .code()
                 == 0;
     }
 
-    /// Gives it today's version of a file, or takes back an earlier copy of one that is gone.
+    /// Whether the working tree differs from the commit in nothing but documents, files that Git ignores, and Ordeal's results.
+    boolean differsOnlyInDocuments() throws IOException {
+        Shell.Exit tracked =
+                git(
+                        root,
+                        "diff",
+                        "--quiet",
+                        "--no-ext-diff",
+                        "--ignore-submodules=none",
+                        commit,
+                        "--",
+                        ".",
+                        ":(exclude)*.md",
+                        ":(exclude)*.rst",
+                        ":(exclude)*.adoc");
+        if (tracked.code() != 0) {
+            return false;
+        }
+        String untracked =
+                require(
+                        git(
+                                root,
+                                "ls-files",
+                                "-z",
+                                "--others",
+                                "--exclude-standard",
+                                "--directory",
+                                "--no-empty-directory",
+                                "-x*.md",
+                                "-x*.rst",
+                                "-x*.adoc"));
+        return Stream.of(untracked.split("\0"))
+                .allMatch(name -> name.isEmpty() || ResultsDirectories.isOne(root.resolve(name)));
+    }
+
+    /// Gives it today's version of a file that the commit does not have, or takes back an earlier copy of one that is gone.
     void takeOver(Path today) throws IOException {
         Path copy = pathOf(today);
-        if (!Files.isRegularFile(today)) {
-            if (Files.isRegularFile(copy) && !hasCommitted(today)) {
+        if (hasCommitted(today)) {
+            // A committed link may lead to an untracked file.
+            if (Files.isSymbolicLink(copy)
+                    && Files.isRegularFile(today)
+                    && today.toRealPath().startsWith(root)
+                    && !today.toRealPath().equals(today)) {
+                takeOver(today.toRealPath());
+            }
+        } else if (!Files.isRegularFile(today)) {
+            if (Files.isRegularFile(copy)) {
                 Files.delete(copy);
             }
         } else if (!ProjectTree.areEqual(today, copy)) {
@@ -177,15 +233,19 @@ record Checkout(Path root, String commit) {
         }
     }
 
+    private static Shell.Exit git(Path repository, String... arguments) throws IOException {
+        return git(repository, Map.of(), arguments);
+    }
+
     private static Shell.Exit git(
-            Path repository, Map<String, String> variables, String... arguments)
-            throws IOException {
-        return LocalShell.PLAIN.run(
-                new Shell.Job(
-                        Stream.concat(Stream.of("git"), Stream.of(arguments)).toList(),
-                        variables,
-                        repository),
-                GIT_LIMIT);
+            Path directory, Map<String, String> variables, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of("env"));
+        REPOSITORY_VARIABLES.stream()
+                .filter(name -> !variables.containsKey(name))
+                .forEach(name -> command.addAll(List.of("-u", name)));
+        command.addAll(GIT);
+        command.addAll(List.of(arguments));
+        return LocalShell.PLAIN.run(new Shell.Job(command, variables, directory), GIT_LIMIT);
     }
 
     private static String require(Shell.Exit exit) throws IOException {

@@ -105,7 +105,7 @@ public final class LiveClusters {
                 : configured;
     }
 
-    private static NodeVersions versions(RunSpec spec, TestedSystem current) {
+    static NodeVersions versions(RunSpec spec, TestedSystem current) {
         return new NodeVersions(
                 configured(OldSystems.named(spec, current), spec),
                 current,
@@ -117,8 +117,7 @@ public final class LiveClusters {
                 });
     }
 
-    private static TestedSystem configured(TestedSystem system, RunSpec spec) {
-
+    static TestedSystem configured(TestedSystem system, RunSpec spec) {
         Map<String, String> settings = new TreeMap<>(spec.options());
         settings.keySet().retainAll(Explorable.of(system).settings().keySet());
         return spec.cluster()

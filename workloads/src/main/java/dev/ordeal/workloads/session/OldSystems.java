@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.cluster.OldVersionException;
+import dev.ordeal.nemesis.cluster.ReplacedServices;
 import dev.ordeal.nemesis.cluster.UserCache;
 import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.Attached;
@@ -17,6 +18,7 @@ import dev.ordeal.workloads.plan.OldVersion;
 import dev.ordeal.workloads.plan.OldVersion.Kind;
 import dev.ordeal.workloads.plan.RunSpec;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -54,7 +56,7 @@ public final class OldSystems {
         try {
             return new OldVersion(
                     Kind.REVISION,
-                    Checkout.commitOf(Checkout.rootAbove(sourcesOf(spec, system)), typed));
+                    Checkout.commitOf(Checkout.rootAbove(realSourcesOf(spec, system)), typed));
         } catch (IOException e) {
             throw new OldVersionException(e);
         }
@@ -94,9 +96,33 @@ public final class OldSystems {
         PREPARED.add(request);
     }
 
+    /// Whether the old version is a revision from which the working tree differs at most in documents. It builds nothing.
+    public static boolean hasSameSources(RunSpec spec) {
+        if (Objects.requireNonNull(spec.upgradeFrom()).kind() != Kind.REVISION) {
+            return false;
+        }
+        try {
+            return checkoutOf(spec, realSourcesOf(spec, Systems.named(spec.system()).orElseThrow()))
+                    .differsOnlyInDocuments();
+        } catch (IOException e) {
+            throw new OldVersionException(e);
+        }
+    }
+
+    /// Which services the upgrade of a [prepared][#prepare] run replaces. It builds today's images.
+    public static ReplacedServices replacedServices(RunSpec spec, Consumer<String> notes) {
+        TestedSystem current =
+                LiveClusters.configured(Systems.named(spec.system()).orElseThrow(), spec);
+        if (current instanceof FromImages images) {
+            images.prepareImages(notes);
+        }
+        return ReplacedServices.of(
+                LiveClusters.versions(spec, current), spec.cluster() == RunSpec.ClusterKind.DOCKER);
+    }
+
     private static void checkOut(RunSpec spec, TestedSystem current, Consumer<String> notes)
             throws IOException {
-        Path sources = sourcesOf(spec, current);
+        Path sources = realSourcesOf(spec, current);
         Checkout checkout = checkoutOf(spec, sources);
         checkout.create();
         if (current instanceof BuiltFromSources built) {
@@ -115,13 +141,13 @@ public final class OldSystems {
 
     private static void addUntrackedFiles(Checkout checkout, FromImages today) throws IOException {
         for (Path archive : today.archives()) {
-            checkout.linkIfMissing(archive.normalize());
+            checkout.linkIfMissing(withRealDirectory(archive));
         }
         for (Path definition : today.definitions()) {
-            Path file = definition.toAbsolutePath().normalize();
+            Path file = withRealDirectory(definition);
             if (file.startsWith(checkout.root())) {
                 checkout.takeOver(file.resolveSibling(".env"));
-                if (!checkout.hasCommitted(file) && !checkout.isTrackedToday(file)) {
+                if (!checkout.isTrackedToday(file)) {
                     checkout.takeOver(file);
                 }
             }
@@ -182,7 +208,7 @@ public final class OldSystems {
                                     .normalize()
                                     .toString());
             case REVISION -> {
-                Path sources = sourcesOf(spec, current);
+                Path sources = realSourcesOf(spec, current);
                 Path old = checkoutOf(spec, sources).pathOf(sources);
                 yield current instanceof BuiltFromSources built
                         ? built.builtIn(old)
@@ -202,6 +228,24 @@ public final class OldSystems {
     private static Checkout checkoutOf(RunSpec spec, Path sources) {
         return new Checkout(
                 Checkout.rootAbove(sources), Objects.requireNonNull(spec.upgradeFrom()).name());
+    }
+
+    private static Path realSourcesOf(RunSpec spec, TestedSystem system) {
+        return withRealDirectory(sourcesOf(spec, system));
+    }
+
+    /// Git knows a file only by a path without links to directories.
+    private static Path withRealDirectory(Path file) {
+        Path absolute = file.toAbsolutePath().normalize();
+        try {
+            return Files.isDirectory(absolute)
+                    ? absolute.toRealPath()
+                    : Objects.requireNonNull(absolute.getParent())
+                            .toRealPath()
+                            .resolve(absolute.getFileName());
+        } catch (IOException e) {
+            return absolute; // An optional file may be in a directory that does not exist.
+        }
     }
 
     /// Its description, or the directory in which it is built.

@@ -17,6 +17,7 @@ import dev.ordeal.workloads.search.guided.Journal;
 import dev.ordeal.workloads.search.guided.SearchShard;
 import dev.ordeal.workloads.search.guided.SearchSummary;
 import dev.ordeal.workloads.search.guided.Space;
+import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.triage.KnownBugs;
 import java.io.PrintWriter;
@@ -68,7 +69,8 @@ public final class ExploreCommand extends OrdealCommand {
                     "--known",
                     "--class-of-plan",
                     "--shard",
-                    "--master");
+                    "--master",
+                    "--skip-unchanged");
 
     @Parameters(
             paramLabel = "WORKLOAD",
@@ -164,7 +166,9 @@ public final class ExploreCommand extends OrdealCommand {
             return elsewhere.get();
         }
         PrintWriter messages = record.messages();
-        UpgradeOption.prepare(space.base(), messages);
+        if (!narrowing.upgrade.prepare(space.base(), record, out())) {
+            return ExitCode.VALID.number();
+        }
         KnownBugs known = new KnownBugs(knownIds);
         SearchSummary summary;
         try (Journal journal = openJournal(space);

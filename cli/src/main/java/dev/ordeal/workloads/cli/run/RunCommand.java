@@ -82,9 +82,9 @@ public final class RunCommand extends OrdealCommand {
     private static final String DRAWN = "drawn";
     private static final String PLAIN = "plain";
 
-    /// The options that choose the seeds, or divide them. A suite must not have them, because a night chooses its seeds itself.
+    /// The options that choose the seeds, or divide or skip them. A suite must not have them, because a night chooses its seeds itself.
     public static final Set<String> OF_SEEDS =
-            Set.of("--seed", "--seeds", "--keep-going", "--shard", "--master");
+            Set.of("--seed", "--seeds", "--keep-going", "--shard", "--master", "--skip-unchanged");
 
     /// The options that may differ between the shards of a campaign.
     private static final Set<String> LOCAL = Set.of("--results", "--plugins", "--start-timeout");
@@ -304,7 +304,9 @@ public final class RunCommand extends OrdealCommand {
                 keepGoing || shard.isGiven() || master.isGiven(),
                 "--keep-going, --shard and --master are for several runs: add --seeds 1..20");
         RunSpec spec = spec();
-        UpgradeOption.prepare(spec, record.messages());
+        if (!upgrade.prepare(spec, record, out())) {
+            return ExitCode.VALID.number();
+        }
         return record.carryOut(scenario(spec), repeat(spec), RunCommand::requireFaults);
     }
 
@@ -315,7 +317,9 @@ public final class RunCommand extends OrdealCommand {
         if (elsewhere.isPresent()) {
             return elsewhere.get();
         }
-        UpgradeOption.prepare(first, record.messages());
+        if (!upgrade.prepare(first, record, out())) {
+            return ExitCode.VALID.number();
+        }
         Seeds ofShard = shard.of(range, Seeds::of);
         SeveralRuns runs = new SeveralRuns(record, this, keepGoing);
         Campaign machines = master.isGiven() ? master.machines() : null;

@@ -113,7 +113,7 @@ final class SpaceOptions {
             description = "Plant this bug in every node of ordeal-raft.")
     private @Nullable String bug;
 
-    @Mixin private UpgradeOption upgrade;
+    @Mixin UpgradeOption upgrade;
 
     @Option(names = "--cluster", hidden = true)
     private String cluster = ClusterKind.VIRTUAL.toString();

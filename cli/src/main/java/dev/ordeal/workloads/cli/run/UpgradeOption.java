@@ -1,6 +1,8 @@
 package dev.ordeal.workloads.cli.run;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.ordeal.nemesis.cluster.OldVersionException;
+import dev.ordeal.nemesis.cluster.ReplacedServices;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
@@ -13,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The option `--upgrade-from` of `run` and `explore`.
+/// The options `--upgrade-from` and `--skip-unchanged` of `run` and `explore`.
 final class UpgradeOption {
     @Option(
             names = "--upgrade-from",
@@ -21,6 +23,12 @@ final class UpgradeOption {
             description =
                     "Start the nodes on an old version, and upgrade them under load: a Git revision of your project, another ordeal.yaml, or a version of a built-in system. --faults can choose upgrade:rolling, upgrade:all or upgrade:rollback. run defaults to upgrade:rolling, and explore also tries upgrade:all.")
     private @Nullable String typed;
+
+    @Option(
+            names = "--skip-unchanged",
+            description =
+                    "With --upgrade-from: if no service differs between the versions, print \"skipped\" and exit with 0.")
+    private boolean skipsUnchanged;
 
     /// All runs of a command have the same commit, even if its branch moves meanwhile.
     private @Nullable OldVersion pinned;
@@ -35,6 +43,7 @@ final class UpgradeOption {
     /// @throws WrongArgument if there is no such revision
     synchronized RunSpec apply(RunSpec calm, List<Fault> faults, List<Fault> defaults) {
         if (typed == null) {
+            WrongArgument.when(skipsUnchanged, "--skip-unchanged needs --upgrade-from");
             return calm.with(faults);
         }
         try {
@@ -49,12 +58,62 @@ final class UpgradeOption {
                                 : faults);
     }
 
-    /// Builds the old version, if the specification has one, before anything starts.
-    static void prepare(RunSpec spec, PrintWriter messages) {
+    /// Builds the old version, if the specification has one, before anything starts, and says which services differ.
+    ///
+    /// @param out gets the result as JSON if the command is skipped
+    /// @return false if the command is skipped
+    boolean prepare(RunSpec spec, RecordOptions record, PrintWriter out) {
+        if (spec.upgradeFrom() == null) {
+            return true;
+        }
         try {
-            OldSystems.prepare(spec, messages::println);
+            boolean isSkipped =
+                    (skipsUnchanged && OldSystems.hasSameSources(spec))
+                            || !prepareAndCompare(spec, record.messages());
+            if (isSkipped) {
+                String why =
+                        "no service differs from the old version " + spec.upgradeFrom().label();
+                record.messages().println("skipped: " + why);
+                if (record.json()) {
+                    out.println(
+                            JsonNodeFactory.instance
+                                    .objectNode()
+                                    .put("verdict", "skipped")
+                                    .put("sentence", why)
+                                    .put("exitCode", 0));
+                }
+            }
+            return !isSkipped;
         } catch (OldVersionException e) {
             throw new WrongArgument(e);
         }
+    }
+
+    /// @return false if the command is skipped
+    private boolean prepareAndCompare(RunSpec spec, PrintWriter messages) {
+        OldSystems.prepare(spec, messages::println);
+        if (!skipsUnchanged && !spec.services().areNamed()) {
+            return true;
+        }
+        ReplacedServices services = OldSystems.replacedServices(spec, messages::println);
+        if (services.areNone() && skipsUnchanged) {
+            return false;
+        }
+        if (services.replaced().isEmpty()) {
+            messages.println(
+                    "the upgrade replaces no service, so it can prove nothing"
+                            + (services.areNone()
+                                    ? ". With --skip-unchanged, that is a success"
+                                    : ""));
+        } else if (spec.services().areNamed()) {
+            messages.println(
+                    "the upgrade replaces "
+                            + String.join(", ", services.replaced())
+                            + (services.unchanged().isEmpty()
+                                    ? ""
+                                    : "; unchanged and not replaced: "
+                                            + String.join(", ", services.unchanged())));
+        }
+        return true;
     }
 }
