@@ -1,5 +1,5 @@
 name: Ordeal
-description: Retests your kept findings on pull requests, and searches for new bugs every night.
+description: Retests your kept findings and tests your upgrade on pull requests, and searches for new bugs every night.
 
 inputs:
   mode:
@@ -12,6 +12,13 @@ inputs:
     description: The directory or file for ordeal retest. By default the directory regressions, if it has any findings.
   retest-options:
     description: Options for ordeal retest, separated by spaces, such as --tries 10.
+  upgrade-from:
+    description: A Git revision, such as the base of a pull request. After the retest, the action searches the upgrade from it, and then the new version alone.
+  skip-unchanged:
+    description: With true, the search of the upgrade is skipped if no service differs from that revision. Otherwise the job then fails as undecided.
+    default: 'false'
+  explore-options:
+    description: Options for these two searches, separated by spaces, such as --budget 5m.
   nightly-options:
     description: Options for ordeal nightly, separated by spaces, such as --budget 30m.
   working-directory:
@@ -49,6 +56,9 @@ runs:
         INPUT_SUITE: ${{ inputs.suite }}
         INPUT_REGRESSIONS: ${{ inputs.regressions }}
         INPUT_RETEST_OPTIONS: ${{ inputs.retest-options }}
+        INPUT_UPGRADE_FROM: ${{ inputs.upgrade-from }}
+        INPUT_SKIP_UNCHANGED: ${{ inputs.skip-unchanged }}
+        INPUT_EXPLORE_OPTIONS: ${{ inputs.explore-options }}
         INPUT_NIGHTLY_OPTIONS: ${{ inputs.nightly-options }}
     # Also after a violation, so that the next night knows it.
     - if: always() && steps.install.outputs.mode == 'nightly'
