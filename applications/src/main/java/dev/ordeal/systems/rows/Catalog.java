@@ -8,22 +8,40 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// What PostgreSQL or MySQL says about its tables.
-record Catalog(Connection connection, Driver driver) {
+///
+/// @param isLegacy for the plans up to format 8, where each partition is a table, and hidden rows and columns go unnoticed
+record Catalog(Connection connection, Driver driver, boolean isLegacy) {
     private static final int MAX_RANGES = 900;
 
+    /// A row for each table that stores rows: its name, its quoted name and its activity; the same two names of the table of which it is a
+    /// partition, or else its own; its oid; and whether that table has row-level security for this user.
     private static final String POSTGRESQL_TABLES =
             """
-            select case nspname when 'public' then relname::text else nspname || '.' || relname end, format('%I.%I', nspname, relname),
+            with recursive
+              named as (
+                select c.oid, relkind, relispartition, relfilenode, format('%I.%I', nspname, relname) as quoted,
+                  case nspname when 'public' then relname::text else nspname || '.' || relname end as name
+                from pg_class c join pg_namespace n on n.oid = relnamespace
+                where relkind in ('r', 'p') and nspname !~ '^pg_|^information_schema$'),
+              tree(root, member) as (
+                select oid, oid from named where not relispartition
+                union all
+                select root, inhrelid from tree join pg_inherits on inhparent = member join named on oid = inhrelid and relispartition)
+            select t.name, t.quoted,
               case when current_setting('track_counts')::boolean
-                then concat_ws(' ', relfilenode, pg_stat_get_tuples_inserted(c.oid), pg_stat_get_tuples_updated(c.oid), pg_stat_get_tuples_deleted(c.oid))
-                else clock_timestamp()::text end
-            from pg_class c join pg_namespace n on n.oid = relnamespace
-            where relkind = 'r' and nspname !~ '^pg_|^information_schema$' order by 1\
+                then concat_ws(' ', t.relfilenode, pg_stat_get_tuples_inserted(t.oid), pg_stat_get_tuples_updated(t.oid), pg_stat_get_tuples_deleted(t.oid))
+                else clock_timestamp()::text end,
+              r.name, r.quoted, t.oid, row_security_active(r.oid)::text
+            from tree join named t on t.oid = member join named r on r.oid = root
+            where t.relkind = 'r' order by 1\
             """;
 
     private static final String MYSQL_TABLES =
@@ -69,9 +87,39 @@ record Catalog(Connection connection, Driver driver) {
             order by 1\
             """;
 
+    /// `select *` leaves out invisible columns.
+    private static final String MYSQL_COLUMNS =
+            """
+            select concat('`', replace(column_name, '`', '``'), '`') from information_schema.columns
+            where table_schema = database() and table_name = ? order by ordinal_position\
+            """;
+
     /// @param quoted its name in a statement
+    /// @param source what follows `from` in a query of its rows
     /// @param activity changes within some seconds of a write. It costs nothing to read, but may also change without one
-    record Table(String name, String quoted, String activity) {}
+    /// @param isHidden whether row-level security may hide some of its rows
+    record Table(String name, String quoted, String source, String activity, boolean isHidden) {}
+
+    /// A row of [#POSTGRESQL_TABLES].
+    private record Partition(
+            String name,
+            String quoted,
+            String activity,
+            String rootName,
+            String rootQuoted,
+            String oid,
+            boolean isHidden) {
+        static Partition of(List<String> row) {
+            return new Partition(
+                    row.get(0),
+                    row.get(1),
+                    row.get(2),
+                    row.get(3),
+                    row.get(4),
+                    row.get(5),
+                    Boolean.parseBoolean(row.get(6)));
+        }
+    }
 
     /// Prepares a new connection. Each statement sees what is committed, and waits for no lock for long.
     void configure() throws SQLException {
@@ -83,10 +131,72 @@ record Catalog(Connection connection, Driver driver) {
         }
     }
 
-    List<Table> tables() throws SQLException {
-        return query(driver == Driver.POSTGRESQL ? POSTGRESQL_TABLES : MYSQL_TABLES).stream()
-                .map(row -> new Table(row.get(0), row.get(1), row.get(2)))
-                .toList();
+    /// A partitioned table is one table, without its ignored partitions.
+    ///
+    /// @param isIgnored by the name of a table or a partition
+    List<Table> tables(Predicate<String> isIgnored) throws SQLException {
+        List<Table> tables = new ArrayList<>();
+        if (driver == Driver.MARIADB) {
+            query(MYSQL_TABLES)
+                    .forEach(row ->
+                            tables.add(
+                                    new Table(
+                                            row.get(0),
+                                            row.get(1),
+                                            row.get(1),
+                                            row.get(2),
+                                            false)));
+        } else {
+            Map<String, List<Partition>> byTable = new LinkedHashMap<>();
+            query(POSTGRESQL_TABLES).stream()
+                    .map(Partition::of)
+                    .forEach(part ->
+                            byTable.computeIfAbsent(
+                                            isLegacy ? part.name : part.rootName,
+                                            first -> new ArrayList<>())
+                                    .add(part));
+            byTable.values().forEach(partitions -> tables.add(tableOf(partitions, isIgnored)));
+        }
+        tables.removeIf(table -> isIgnored.test(table.name));
+        return tables;
+    }
+
+    private Table tableOf(List<Partition> partitions, Predicate<String> isIgnored) {
+        Partition first = partitions.getFirst();
+        if (isLegacy || first.name.equals(first.rootName)) {
+            return new Table(
+                    first.name,
+                    first.quoted,
+                    "only " + first.quoted,
+                    first.activity,
+                    first.isHidden && !isLegacy);
+        }
+        String ignored =
+                partitions.stream()
+                        .filter(part -> isIgnored.test(part.name))
+                        .map(Partition::oid)
+                        .collect(Collectors.joining(", "));
+        return new Table(
+                first.rootName,
+                first.rootQuoted,
+                first.rootQuoted
+                        + (ignored.isEmpty()
+                                ? ""
+                                : " where tableoid not in (%s)".formatted(ignored)),
+                partitions.stream().map(Partition::activity).collect(Collectors.joining(" ")),
+                first.isHidden);
+    }
+
+    /// False if a policy fails for this user, as one does that needs a setting of the application's session.
+    boolean isReadable(Table table) throws SQLException {
+        try {
+            return !table.isHidden || countRows(table, 1) >= 0;
+        } catch (SQLException e) {
+            if (connection.isClosed()) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /// Empty if the table has none.
@@ -102,7 +212,7 @@ record Catalog(Connection connection, Driver driver) {
         return Integer.parseInt(
                 query(
                                 "select count(*) from (select 1 from %s limit %s) t"
-                                        .formatted(table.quoted, limit))
+                                        .formatted(table.source, limit))
                         .getFirst()
                         .getFirst());
     }
@@ -116,8 +226,8 @@ record Catalog(Connection connection, Driver driver) {
                 driver == Driver.POSTGRESQL
                         ? IntStream.range(0, tables.size())
                                 .mapToObj(i ->
-                                        "select %s, sum(hashtextextended(ctid::text || xmin::text, 0)) from only %s"
-                                                .formatted(i, tables.get(i).quoted))
+                                        "select %s, sum(hashtextextended(ctid::text || xmin::text, tableoid::bigint)) from %s"
+                                                .formatted(i, tables.get(i).source))
                                 .collect(Collectors.joining(" union all ", "", " order by 1"))
                         : tables.stream()
                                 .map(Table::quoted)
@@ -125,8 +235,19 @@ record Catalog(Connection connection, Driver driver) {
         return query(statement).stream().map(List::getLast).toList();
     }
 
-    String selectAll(Table table) {
-        return "select * from " + (driver == Driver.POSTGRESQL ? "only " : "") + table.quoted;
+    /// @param primaryKey as [#primaryKey] gives it
+    TableRows rows(Table table, List<String> primaryKey) throws SQLException {
+        String columns =
+                driver == Driver.POSTGRESQL || isLegacy
+                        ? "*"
+                        : query(MYSQL_COLUMNS, table.name).stream()
+                                .map(List::getFirst)
+                                .collect(Collectors.joining(", "));
+        try (Statement select = connection.createStatement()) {
+            return TableRows.read(
+                    select.executeQuery("select %s from %s".formatted(columns, table.source)),
+                    primaryKey);
+        }
     }
 
     /// Gives each table its own range of ids, so that an id can be recognized wherever it stands, also within a text.

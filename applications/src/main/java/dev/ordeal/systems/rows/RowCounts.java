@@ -1,61 +1,50 @@
 package dev.ordeal.systems.rows;
 
 import dev.ordeal.checker.serial.RowsRead;
-import dev.ordeal.nemesis.client.Completion;
-import dev.ordeal.systems.operations.Database;
-import dev.ordeal.systems.sql.Jdbc;
-import java.io.IOException;
-import java.sql.Connection;
+import dev.ordeal.checker.serial.SerialKeys;
+import dev.ordeal.checker.serial.VersionCheck;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Carries out [VersionCheck#COUNT_ROWS]. It keeps nothing between two reads, since a migration may change every table.
-public final class RowCounts {
+/// Makes the result of [VersionCheck#COUNT_ROWS]. It keeps nothing between two reads, since a migration may change every table.
+final class RowCounts {
     /// The values of a column with at most so many are counted each, because it may be a state.
     private static final int MAX_VALUES = 20;
 
     private RowCounts() {}
 
-    /// A table of more than [RowsRead#MAX_ROWS] only gets the number of its rows.
-    public static Completion read(
-            RowReader.Connector connector, Database.Driver driver, Duration timeout) {
-        try (Connection connection = connector.connect();
-                Statement select = connection.createStatement()) {
-            Jdbc.waitUntil(connection, System.nanoTime() + timeout.toNanos());
-            Catalog catalog = new Catalog(connection, driver);
-            catalog.configure();
-            Map<String, Long> counts = new TreeMap<>();
-            for (Catalog.Table table : catalog.tables()) {
-                long rows = catalog.countRows(table, Integer.MAX_VALUE);
-                String path = RowsRead.pathOf(table.name());
-                counts.put(path, rows);
-                if (rows > 0 && rows <= RowsRead.MAX_ROWS) {
-                    countValues(
-                            TableRows.read(
-                                    select.executeQuery(catalog.selectAll(table)), List.of()),
-                            path,
-                            counts);
-                }
+    /// A table of more than [RowsRead#MAX_ROWS] only gets the number of its rows. Values that differ only in their key count as one.
+    static Map<String, Long> of(Catalog catalog, Predicate<String> isIgnored) throws SQLException {
+        Map<String, Long> counts = new TreeMap<>();
+        for (Catalog.Table table : catalog.tables(isIgnored)) {
+            String path = RowsRead.pathOf(table.name());
+            if (table.isHidden()) {
+                counts.put(path + VersionCheck.IS_HIDDEN, 1L);
             }
-            return Completion.saw(counts);
-        } catch (SQLException | IOException e) {
-            return new Completion.Failed(String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
+            long rows = catalog.isReadable(table) ? catalog.countRows(table, Integer.MAX_VALUE) : 0;
+            counts.put(path, rows);
+            if (rows > 0 && rows <= RowsRead.MAX_ROWS) {
+                countValues(catalog.rows(table, List.of()), path, !catalog.isLegacy(), counts);
+            }
         }
+        return counts;
     }
 
-    private static void countValues(TableRows rows, String table, Map<String, Long> counts) {
+    private static void countValues(
+            TableRows rows, String table, boolean withCommonKey, Map<String, Long> counts) {
         Map<String, Map<String, Long>> byColumn = new TreeMap<>();
         for (Map<String, @Nullable Object> row : rows.byId().values()) {
             row.forEach((column, value) -> {
                 if (value != null) {
                     counts.merge("%s/%s is not null".formatted(table, column), 1L, Long::sum);
+                    Object counted =
+                            withCommonKey ? SerialKeys.withCommonKey(value.toString()) : value;
                     byColumn.computeIfAbsent(column, first -> new TreeMap<>())
-                            .merge("%s/%s = %s".formatted(table, column, value), 1L, Long::sum);
+                            .merge("%s/%s = %s".formatted(table, column, counted), 1L, Long::sum);
                 }
             });
         }

@@ -9,7 +9,6 @@ import dev.ordeal.systems.sql.Jdbc;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,6 +34,7 @@ public final class RowReader implements AutoCloseable {
 
     private final Predicate<String> isIgnored;
     private final boolean ownsDatabase;
+    private final boolean isLegacy;
     private final AtomicBoolean isReading = new AtomicBoolean();
     private final Map<String, Seen> seen = new HashMap<>();
     private volatile @Nullable Connection connection;
@@ -43,7 +43,9 @@ public final class RowReader implements AutoCloseable {
 
     /// @param isIgnored by the name of a table
     /// @param ownsDatabase whether the database certainly ends with the run. Otherwise this only reads
-    public RowReader(Predicate<String> isIgnored, boolean ownsDatabase) {
+    /// @param isLegacy for the plans up to format 8, whose rows are read as then
+    public RowReader(Predicate<String> isIgnored, boolean ownsDatabase, boolean isLegacy) {
+        this.isLegacy = isLegacy;
         this.isIgnored = isIgnored;
         this.ownsDatabase = ownsDatabase;
     }
@@ -61,10 +63,26 @@ public final class RowReader implements AutoCloseable {
             return Completion.saw(changes(catalog, reads == 0 ? spread : List.of()).toValue());
         } catch (SQLException | IOException e) {
             close();
-            return new Completion.Failed(String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
+            return failure(e);
         } finally {
             isReading.set(false);
         }
+    }
+
+    /// Carries out [VersionCheck#COUNT_ROWS], on a connection of its own.
+    public Completion count(Connector connector, Database.Driver driver, Duration timeout) {
+        try (Connection own = connector.connect()) {
+            Jdbc.waitUntil(own, System.nanoTime() + timeout.toNanos());
+            Catalog catalog = new Catalog(own, driver, isLegacy);
+            catalog.configure();
+            return Completion.saw(RowCounts.of(catalog, isLegacy ? table -> false : isIgnored));
+        } catch (SQLException | IOException e) {
+            return failure(e);
+        }
+    }
+
+    private static Completion failure(Exception e) {
+        return new Completion.Failed(String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
     }
 
     private Catalog connect(Connector connector, Database.Driver driver, long deadline)
@@ -74,14 +92,20 @@ public final class RowReader implements AutoCloseable {
             close();
             open = connector.connect();
             connection = open;
-            new Catalog(open, driver).configure();
+            new Catalog(open, driver, isLegacy).configure();
         }
         Jdbc.waitUntil(open, deadline);
-        return new Catalog(open, driver);
+        return new Catalog(open, driver, isLegacy);
     }
 
     private RowsRead changes(Catalog catalog, List<String> newRanges) throws SQLException {
-        List<Table> tables = catalog.tables().stream().filter(this::mayHaveChanged).toList();
+        List<Table> all = catalog.tables(isIgnored);
+        List<Table> tables = new ArrayList<>();
+        for (Table table : all) {
+            if (mayHaveChanged(table) && catalog.isReadable(table)) {
+                tables.add(table);
+            }
+        }
         // A write between the checksum and the rows is seen at once, and only causes another read
         // later.
         List<String> checksums = catalog.checksums(tables);
@@ -111,15 +135,20 @@ public final class RowReader implements AutoCloseable {
             }
         }
         seen.putAll(current);
-        return new RowsRead(reads++, changes, tooLarge, newRanges);
+        return new RowsRead(
+                reads++,
+                changes,
+                tooLarge,
+                newRanges,
+                all.stream().filter(Table::isHidden).map(Table::name).toList(),
+                isLegacy ? null : System.currentTimeMillis());
     }
 
     private boolean mayHaveChanged(Table table) {
         Seen earlier = seen.get(table.name());
-        return !isIgnored.test(table.name())
-                && (earlier == null
-                        || earlier.rows != null
-                        || !earlier.activity.equals(table.activity()));
+        return earlier == null
+                || earlier.rows != null
+                || !earlier.activity.equals(table.activity());
     }
 
     private static Seen read(Catalog catalog, Table table, String checksum, @Nullable Seen earlier)
@@ -133,13 +162,7 @@ public final class RowReader implements AutoCloseable {
                 earlier == null || earlier.primaryKey.isEmpty()
                         ? catalog.primaryKey(table)
                         : earlier.primaryKey;
-        try (Statement select = catalog.connection().createStatement()) {
-            return new Seen(
-                    table.activity(),
-                    checksum,
-                    primaryKey,
-                    TableRows.read(select.executeQuery(catalog.selectAll(table)), primaryKey));
-        }
+        return new Seen(table.activity(), checksum, primaryKey, catalog.rows(table, primaryKey));
     }
 
     @Override

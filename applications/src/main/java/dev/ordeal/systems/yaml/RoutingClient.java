@@ -17,7 +17,6 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.operations.Database;
 import dev.ordeal.systems.operations.DescribedClient;
 import dev.ordeal.systems.operations.Sessions;
-import dev.ordeal.systems.rows.RowCounts;
 import dev.ordeal.systems.rows.RowReader;
 import java.io.IOException;
 import java.time.Duration;
@@ -124,7 +123,7 @@ final class RoutingClient implements ReportingClient {
             RowReader.Connector connector =
                     () -> database.connect(node.address(TestedSystem.CLIENT));
             return counts
-                    ? RowCounts.read(connector, database.driver(), timeout)
+                    ? rows.count(connector, database.driver(), timeout)
                     : rows.read(connector, database.driver(), timeout);
         }
         Tests tests = description.load.tests;

@@ -446,7 +446,9 @@ class YamlSystem extends DescribedSystem
         SerialCheck serial = description.checks.serial;
         List<String> ignored = serial == null ? List.of() : serial.ignored();
         return new RowReader(
-                table -> ignored.contains(RowsRead.pathOf(table)), ProgramWithStreams.isNeeded());
+                table -> ignored.contains(RowsRead.pathOf(table)),
+                ProgramWithStreams.isNeeded(),
+                description.isForOldPlan);
     }
 
     private @Nullable Sessions newSessions(

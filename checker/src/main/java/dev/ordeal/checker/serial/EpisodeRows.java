@@ -26,7 +26,9 @@ final class EpisodeRows {
     final Set<String> logs = new TreeSet<>();
 
     /// Those that have changed, but could not be read.
-    final Set<String> tooLarge = new TreeSet<>();
+    private final Set<String> tooLarge = new TreeSet<>();
+
+    private final Set<String> hidden = new TreeSet<>();
 
     private final Map<String, String> flaws = new HashMap<>();
     private final Map<String, List<Owned>> byKey;
@@ -52,7 +54,7 @@ final class EpisodeRows {
                                 .map(EpisodeRecord::key)
                                 .collect(Collectors.toSet()));
         List<String> spread = new ArrayList<>();
-        int expected = 0;
+        List<RowsRead> results = new ArrayList<>();
         for (Operation read : reads) {
             if (read.argument() instanceof Map<?, ?> argument
                     && argument.get(RowsRead.LOGS) instanceof List<?> names) {
@@ -60,9 +62,11 @@ final class EpisodeRows {
             }
             if (read.result() instanceof Result.Value(Map<?, ?> value)) {
                 RowsRead rows = RowsRead.of(value);
-                if (rows.number() != expected++) {
+                if (rows.number() != results.size()) {
                     flawOfAll = "a read of the rows took too long, and its changes were lost";
                 }
+                results.add(rows);
+                hidden.addAll(rows.hidden());
                 tooLarge.addAll(rows.tooLarge());
                 spread.addAll(rows.spread());
                 owners.add(rows.changes(), String.valueOf(read.key()), read.invokedNanos());
@@ -70,7 +74,7 @@ final class EpisodeRows {
         }
         findFlaws(episodes, reads);
         byKey = owners.all.stream().collect(Collectors.groupingBy(Owned::key));
-        comparable = new ComparableRows(owners.byId, spread);
+        comparable = new ComparableRows(owners.byId, spread, new RowTimes(results));
     }
 
     static boolean isRead(Operation operation) {
@@ -110,6 +114,21 @@ final class EpisodeRows {
     /// Empty if the rows of this key are known.
     String flawOf(String key) {
         return flaws.getOrDefault(key, flawOfAll);
+    }
+
+    /// Why some changes may be missing in all episodes; empty if every table could be read.
+    Optional<String> whyIncomplete() {
+        return tooLarge.stream()
+                .findFirst()
+                .map(table ->
+                        "the table %s has changed, but has more than %s rows: add a read that shows what matters of it, and  ignore: [%s]  under serial"
+                                .formatted(table, RowsRead.MAX_ROWS, RowsRead.pathOf(table)))
+                .or(() -> hidden.stream().findFirst().map(RowsRead::whyHidden));
+    }
+
+    /// The columns whose times are left out, in words.
+    List<String> timesLeftOut() {
+        return comparable.times().leftOut();
     }
 
     /// Call it once, before the rows are compared.

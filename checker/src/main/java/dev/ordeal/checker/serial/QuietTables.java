@@ -115,11 +115,8 @@ final class QuietTables {
         String doubt = result.doubt();
         if (result.anomalies().isEmpty() && !whole.anomalies().isEmpty()) {
             doubt = onlyQuiet(whole.anomalies().getFirst());
-        } else if (doubt.isEmpty() && !rows.tooLarge.isEmpty()) {
-            String table = rows.tooLarge.iterator().next();
-            doubt =
-                    "the table %s has changed, but has more than %s rows: add a read that shows what matters of it, and  ignore: [%s]  under serial"
-                            .formatted(table, RowsRead.MAX_ROWS, RowsRead.pathOf(table));
+        } else if (doubt.isEmpty()) {
+            doubt = rows.whyIncomplete().orElse("");
         }
         Stream<String> leftOut =
                 whole.hasPassed()
@@ -128,7 +125,12 @@ final class QuietTables {
                                 .filter(path -> RESTLESS.equals(reasons.get(path)));
         return result.with(
                 doubt,
-                Stream.concat(unattributed.stream().map(QuietTables::tableOf), leftOut).toList());
+                Stream.of(
+                                unattributed.stream().map(QuietTables::tableOf),
+                                leftOut,
+                                rows.timesLeftOut().stream())
+                        .flatMap(names -> names)
+                        .toList());
     }
 
     private String onlyQuiet(Anomaly anomaly) {

@@ -1,5 +1,8 @@
 package dev.ordeal.checker.serial;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Operation;
 import java.util.List;
@@ -7,15 +10,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// The result of the operation that reads the rows: what has changed in the database since the previous one.
 ///
 /// @param number from 0, which shows if a history lacks one
 /// @param tooLarge the tables that have changed, but have more than [#MAX_ROWS]
 /// @param spread the tables that this read has given ranges of ids, in the order of these ranges
+/// @param hidden the tables of which row-level security may hide rows from the reader
+/// @param clockMillis the time of day when it ended; null in the records of 0.4.0, and for its plans
 @Internal
 public record RowsRead(
-        int number, List<RowChange> changes, List<String> tooLarge, List<String> spread) {
+        int number,
+        List<RowChange> changes,
+        List<String> tooLarge,
+        List<String> spread,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                List<String> hidden,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long clockMillis) {
     /// Begins the paths of the fields of tables.
     public static final String ROWS = "rows";
 
@@ -60,6 +72,12 @@ public record RowsRead(
     /// `rows/orders`
     public static String pathOf(String table) {
         return ROWS + "/" + table.replace("~", "~0").replace("/", "~1");
+    }
+
+    /// Why the rows of a [hidden][#hidden] table could not be compared, and what to do.
+    static String whyHidden(String table) {
+        return "row-level security may hide rows of the table %s: give  database  a user with BYPASSRLS, or add a read that shows them, and  ignore: [%s]  under serial"
+                .formatted(table, pathOf(table));
     }
 
     /// As a history stores it.

@@ -225,7 +225,9 @@ public final class SerialHistory {
                         .anyMatch(field ->
                                 !early.after(with).at(field).equals(late.after(with).at(field))),
                 true,
-                changed.isEmpty() ? late.doubt().or(late::randomRead).orElse("") : "");
+                changed.isEmpty()
+                        ? late.doubt().or(late::randomRead).or(rows::whyIncomplete).orElse("")
+                        : "");
     }
 
     /// The tables to which the last request of the reference with this key adds rows.

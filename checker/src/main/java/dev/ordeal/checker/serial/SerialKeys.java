@@ -86,6 +86,11 @@ public final class SerialKeys {
                         found -> found.group().equals(number(from)) ? number(to) : found.group());
     }
 
+    /// A text with the number of the [#COMMON_KEY] in place of that of every key.
+    public static String withCommonKey(String text) {
+        return NUMBER.matcher(text).replaceAll(number(COMMON_KEY));
+    }
+
     /// Whether a text mentions one of these keys or its values, and not the given one.
     static boolean isOfOtherKey(String text, String key, Set<String> keys) {
         List<String> named = allIn(text);

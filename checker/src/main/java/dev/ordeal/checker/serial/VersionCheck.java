@@ -26,6 +26,9 @@ public final class VersionCheck {
     /// `rows/TABLE/COLUMN = VALUE`.
     public static final String COUNT_ROWS = Operation.OF_CHECK + "versions/rows";
 
+    /// Follows `rows/TABLE` in that result if row-level security may hide some of its rows.
+    public static final String IS_HIDDEN = " is hidden";
+
     /// The number of batches on each version alone.
     public static final int REFERENCES = 3;
 

@@ -16,6 +16,7 @@ final class RowsCheckTest {
     private final EpisodeLog log = new EpisodeLog();
     private final List<RowChange> changes = new ArrayList<>();
     private final List<String> tooLarge = new ArrayList<>();
+    private final List<String> hidden = new ArrayList<>();
     private List<String> compared = List.of();
     private List<String> logs = List.of();
     private int reads;
@@ -64,7 +65,9 @@ final class RowsCheckTest {
                                 reads,
                                 List.copyOf(changes),
                                 tooLarge,
-                                reads++ == 0 ? List.of("orders") : List.of())
+                                reads++ == 0 ? List.of("orders") : List.of(),
+                                hidden,
+                                1_800_000_010_000L + 1000L * (reads - 1))
                         .toValue();
         changes.clear();
         log.send(RowsRead.OPERATION, Map.of(RowsRead.LOGS, logs), () -> new Reply(200, value));
@@ -120,11 +123,11 @@ final class RowsCheckTest {
     }
 
     @Test
-    void idsAndTimesAreNeitherDamageNorNoise() {
+    void idsAndTimesAreNoDamageAndTheTimesAreListed() {
         PairResult result = race(this::pay, () -> {});
 
         assertThat(result.hasPassed()).isTrue();
-        assertThat(result.noise()).isEmpty();
+        assertThat(result.noise()).containsExactly("the times in payments.at");
     }
 
     @Test
@@ -180,10 +183,14 @@ final class RowsCheckTest {
                                                 "options",
                                                 "3",
                                                 Map.of("value", "[]"),
-                                                Map.of("value", "[ping at 1800000000]"))));
+                                                Map.of(
+                                                        "value",
+                                                        "[ping at %s]"
+                                                                .formatted(
+                                                                        1_800_000_010 + reads)))));
 
         assertThat(result.anomalies()).isEmpty();
-        assertThat(result.noise()).containsExactly("rows/options");
+        assertThat(result.noise()).contains("rows/options", "the times in options.value");
     }
 
     @Test
@@ -219,7 +226,7 @@ final class RowsCheckTest {
         PairResult result = race(this::pay, () -> {});
 
         assertThat(result.hasPassed()).isTrue();
-        assertThat(result.noise()).containsExactly("rows/pulse");
+        assertThat(result.noise()).containsExactly("rows/pulse", "the times in payments.at");
     }
 
     @Test
@@ -245,6 +252,23 @@ final class RowsCheckTest {
 
         assertThat(race(this::pay, () -> {}).doubt())
                 .contains("accounts has changed", "ignore: [rows/accounts]");
+    }
+
+    @Test
+    void aTableBehindAPolicyKeepsAPairFromPassing() {
+        hidden.add("wallets");
+
+        assertThat(race(this::pay, () -> {}).doubt())
+                .contains("row-level security", "ignore: [rows/wallets]");
+    }
+
+    @Test
+    void aNumberThatLooksLikeATimeIsCompared() {
+        balance = 1L << 31;
+
+        assertThat(race(this::debit, this::debit).anomalies())
+                .map(Anomaly::field)
+                .containsExactly("rows/bank/changed/balance");
     }
 
     @Test

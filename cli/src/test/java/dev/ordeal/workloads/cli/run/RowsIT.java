@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Searches a forum on PostgreSQL that has no read. It has a log, a table that grows by itself, and a large one that nobody touches.
+/// Its topics are partitioned, and their count looks like a time, and is in a table with row-level security.
 final class RowsIT {
     private static final String EXPLORE =
             "explore operations --system DIR/ordeal.yaml --results DIR/results --seed 1 --faults hold --tries 4 --keep-going";
@@ -16,6 +17,10 @@ final class RowsIT {
     @TempDir private Path directory;
 
     private DescribedService forum(String mode) throws IOException {
+        return forum(mode, "postgres");
+    }
+
+    private DescribedService forum(String mode, String user) throws IOException {
         DescribedService service = new DescribedService(directory);
         service.write(
                 "forum.py",
@@ -24,7 +29,7 @@ final class RowsIT {
                 services:
                   db: {start: [sh, "%s", "{data}"], ports: [5432]}
                   web: {start: [/usr/bin/python3, forum.py, %s, "20000"], ports: {client: 8000}, after: [db]}
-                database: {service: db}
+                database: {service: db, name: postgres, user: %s}
                 serial: {rows: true}
                 settle: 200ms
                 log: {allowed: [FATAL]}
@@ -33,7 +38,10 @@ final class RowsIT {
                   delete: {http: "DELETE /topics/{topic}", refused: [404]}
                   archive: {http: "POST /archive/{topic}"}
                 """
-                        .formatted(Path.of("../examples/wallet/postgres.sh").toRealPath(), mode));
+                        .formatted(
+                                Path.of("../examples/wallet/postgres.sh").toRealPath(),
+                                mode,
+                                user));
         return service;
     }
 
@@ -46,7 +54,9 @@ final class RowsIT {
                 .contains(
                         damage,
                         "archive + archive: it differs only in the table audit_log",
-                        "rows/pulse");
+                        "rows/pulse",
+                        "the times in topic.created")
+                .doesNotContain("topic_0");
         assertThat(faulty.ordeal(1, "check DIR/results/latest")).contains(damage);
         assertThat(Files.readString(directory.resolve("results/latest/history.jsonl")))
                 .contains("api_token")
@@ -58,5 +68,11 @@ final class RowsIT {
         faulty.ordeal(0, "keep DIR/results/latest DIR/kept.json");
         assertThat(forum("locked").ordeal(0, "retest DIR/kept.json --results DIR/results"))
                 .contains("not found again");
+    }
+
+    @Test
+    void rowsThatAPolicyHidesLeaveTheSearchUndecided() throws IOException {
+        assertThat(forum("race", "reader").ordeal(2, EXPLORE))
+                .contains("row-level security may hide rows of the table board");
     }
 }

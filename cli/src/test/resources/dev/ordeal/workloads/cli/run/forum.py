@@ -9,12 +9,17 @@ import psycopg2
 
 LOCK = "" if sys.argv[1] == "race" else " for update"
 SCHEMA = """
-create table if not exists topic (id serial primary key, title text, url text, api_token text, created timestamp default now());
-create table if not exists board (id smallserial primary key, topics int);
+create table if not exists topic (id serial primary key, title text, url text, api_token text, created timestamp default now()) partition by hash (id);
+create table if not exists topic_0 partition of topic for values with (modulus 2, remainder 0);
+create table if not exists topic_1 partition of topic for values with (modulus 2, remainder 1);
+create table if not exists board (id smallserial primary key, topics bigint);
 create table if not exists audit_log (id serial primary key, topic int, what text);
 create table if not exists pulse (id serial primary key, at timestamp default now());
 create table if not exists archive as select n, md5(n::text) from generate_series(1, %s) n;
-insert into board values (1, 0) on conflict do nothing
+insert into board values (1, 2000000000) on conflict do nothing;
+alter table board enable row level security;
+drop role if exists reader;
+create role reader login in role pg_read_all_data
 """
 
 

@@ -153,6 +153,7 @@ public record SearchSummary(
                         doubts.stream()
                                 .max(Comparator.comparingInt(Doubt::tries))
                                 .map(Doubt::sentence)
+                                .or(this::whyUnaccounted)
                                 .orElse("give it a longer --budget"));
     }
 
