@@ -17,6 +17,9 @@ public enum UndecidedReason {
     /// The serial check saw an anomaly, but the run has too few episodes to confirm it. A search follows it up with a try of its own.
     UNCONFIRMED,
 
+    /// An upgrade changed something that only a run of the new version alone can explain. The executor adds that run to the record.
+    NEEDS_CLEAN_START,
+
     /// A check program crashed, took too long, or could not be started.
     PROGRAM_FAILED,
 

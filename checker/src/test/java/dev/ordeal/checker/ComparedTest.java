@@ -186,7 +186,7 @@ final class ComparedTest {
                         Map.of(), null);
 
         assertThat(serial.judge(unanswered("buy")).verdict()).isInstanceOf(Verdict.Undecided.class);
-        assertThat(VersionCheck.judge(unanswered("buy"), false).verdict())
+        assertThat(VersionCheck.judge(unanswered("buy"), null, false).verdict())
                 .isInstanceOf(Verdict.Undecided.class);
     }
 

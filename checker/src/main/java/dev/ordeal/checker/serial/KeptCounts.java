@@ -1,81 +1,194 @@
 package dev.ordeal.checker.serial;
 
+import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.history.Operation;
-import dev.ordeal.checker.history.Outcome;
-import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.serial.VersionBatch.Stage;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Finds lost rows and jobs without knowing whose they are. If each batch adds the same number of some rows or calls to a stub on both
 /// versions, then all acknowledged batches together must have added at least as many.
 final class KeptCounts {
     private final VersionHistory run;
+    private final VersionCounts counts;
+    private final VersionFindings findings;
 
-    KeptCounts(VersionHistory run) {
+    /// Null if the record has no clean start.
+    private final @Nullable VersionCounts clean;
+
+    /// @param run it must have counted
+    KeptCounts(VersionHistory run, @Nullable CleanStart cleanStart, VersionFindings findings) {
         this.run = run;
+        this.findings = findings;
+        counts = new VersionCounts(run);
+        clean =
+                cleanStart == null || cleanStart.run.of(Stage.COUNTS).isEmpty()
+                        ? null
+                        : new VersionCounts(cleanStart.run);
     }
 
     /// Returns what was compared.
-    Set<String> judge() {
+    ///
+    /// @param hasReads whether reads show the data, and so whether new columns matter
+    Set<String> judge(boolean hasReads) {
         Set<String> compared = new TreeSet<>();
-        if (run.of(Stage.COUNTS).isEmpty()) {
+        if (!isRead(counts) || (clean != null && !isRead(clean))) {
             return compared;
         }
-        Map<String, Long> beforeOld = countsOf(run.of(Stage.COUNTS).getFirst());
-        Map<String, Long> afterOld = countsOf(run.of(Stage.OLD_READS).getFirst());
-        Map<String, Long> beforeNew = countsOf(run.of(Stage.COUNTS).getLast());
-        Map<String, Long> afterNew = countsOf(run.of(Stage.NEW_READS).getFirst());
-        VersionBatch last = run.of(Stage.NEW_READS).getLast();
-        Map<String, Long> atEnd = countsOf(last);
-        if (!areAllRead()) {
-            return compared;
-        }
-        List<VersionBatch> sent =
-                run.of(Stage.OLD, Stage.STOP, Stage.MIXED, Stage.NEW_WARM_UP, Stage.NEW);
-        long batches =
-                sent.stream()
-                        .filter(batch -> batch.keys().stream().allMatch(run::isComplete))
-                        .count();
-        if (batches < sent.size() && !afterOld.isEmpty()) {
-            run.gaps.add(
+        if (counts.completeBatches < counts.sentBatches && !counts.afterOld.isEmpty()) {
+            findings.gaps.add(
                     "the rows and calls of %s of %s batches, in which a request never succeeded"
-                            .formatted(sent.size() - batches, sent.size()));
+                            .formatted(
+                                    counts.sentBatches - counts.completeBatches,
+                                    counts.sentBatches));
         }
         Set<List<String>> damaged = new HashSet<>();
-        for (String subject : afterOld.keySet()) {
-            long added = growth(subject, beforeOld, afterOld);
-            // What becomes fewer by itself is being cleaned up, or still being worked on.
-            if (added > 0
-                    && added % VersionCheck.REFERENCES == 0
-                    && added == growth(subject, beforeNew, afterNew)
-                    && growth(subject, afterNew, atEnd) >= 0) {
-                compared.add(subject);
-                long expected = batches * added / VersionCheck.REFERENCES;
-                long found = growth(subject, beforeOld, atEnd);
-                // A lost row is also missing in the count of each of its columns.
-                if (found < expected && damaged.add(List.of(subject.split("/", 3)).subList(0, 2))) {
-                    run.addViolation(
-                            "work lost in the upgrade",
-                            subject,
-                            "the acknowledged requests left only %s %s. On each version alone, such requests leave %s"
-                                    .formatted(Math.max(0, found), inWords(subject), expected),
-                            countingReads(last)
-                                    .filter(read -> countsIn(read).containsKey(subject))
-                                    .toList());
-                }
+        // The first subject of a table names the bug. Earlier releases did not count the values of
+        // clients.
+        for (String subject :
+                counts.afterOld.keySet().stream()
+                        .sorted(Comparator.comparing(KeptCounts::hasValueOfClient))
+                        .toList()) {
+            if (counts.perBatch(subject) == 0) {
+                continue;
             }
+            compared.add(subject);
+            // A lost row is also missing in the count of each of its columns.
+            if (counts.surplus(subject) >= 0) {
+                compareSurplus(subject);
+            } else if (damaged.add(List.of(subject.split("/", 3)).subList(0, 2))) {
+                judgeShortfall(subject);
+            }
+        }
+        if (run.hasOldObjects() && !hasReads) {
+            compareNewColumns();
         }
         return compared;
     }
 
-    private static long growth(String subject, Map<String, Long> before, Map<String, Long> after) {
-        return after.getOrDefault(subject, 0L) - before.getOrDefault(subject, 0L);
+    private boolean isRead(VersionCounts ofRun) {
+        List<Operation> failed = ofRun.failedReads();
+        failed.forEach(read ->
+                findings.unreadable.add(
+                        "the rows and calls, which could not be counted: " + read.error()));
+        List<String> hidden =
+                ofRun.atEnd.keySet().stream()
+                        .filter(subject -> subject.matches("rows/[^/]+" + VersionCheck.IS_HIDDEN))
+                        .toList();
+        hidden.forEach(subject ->
+                findings.unreadable.add(
+                        "all rows, since "
+                                + RowsRead.whyHidden(
+                                        VersionCounts.pathOf(subject).split("/", 2)[1])));
+        return failed.isEmpty();
+    }
+
+    private static boolean hasValueOfClient(String subject) {
+        return SerialKeys.allIn(subject).contains(SerialKeys.COMMON_KEY);
+    }
+
+    /// If old objects behave differently, they may also leave other rows, with or without an upgrade.
+    private void judgeShortfall(String subject) {
+        findings.missesData = true;
+        if (findings.hasUnusualOldObject && clean == null) {
+            findings.openQuestions.add("there are too few " + inWords(subject));
+        } else if (findings.hasUnusualOldObject && clean != null && clean.surplus(subject) < 0) {
+            findings.gaps.add(
+                    "the %s, whose number also varies on the new version alone"
+                            .formatted(inWords(subject)));
+        } else {
+            findings.addViolation(evidence(subject));
+        }
+    }
+
+    /// Expired objects leave batches incomplete in both runs, and the other rows of those batches could hide a loss.
+    private void compareSurplus(String subject) {
+        if (clean != null
+                && findings.hasUnusualOldObject
+                && clean.perBatch(subject) == counts.perBatch(subject)
+                && clean.sentBatches - clean.completeBatches
+                        == counts.sentBatches - counts.completeBatches
+                && counts.completeBatches < counts.sentBatches
+                && counts.surplus(subject) < clean.surplus(subject)) {
+            findings.doubts.add(
+                    "the upgrade left fewer %s than the new version alone"
+                            .formatted(inWords(subject)));
+        }
+    }
+
+    private Evidence evidence(String subject) {
+        long expected = counts.completeBatches * counts.perBatch(subject);
+        return VersionFindings.evidence(
+                "work lost in the upgrade",
+                subject,
+                "the acknowledged requests left only %s %s. On each version alone, such requests leave %s"
+                        .formatted(
+                                Math.max(0, expected + counts.surplus(subject)),
+                                inWords(subject),
+                                expected),
+                counts.lastReadsOf(subject));
+    }
+
+    /// Names the new columns that the rows of the old version fill differently than those of a clean start. Only a read can tell whether
+    /// that matters: the new version may fall back on an old column.
+    private void compareNewColumns() {
+        Set<String> oldPaths =
+                counts.afterOld.keySet().stream()
+                        .map(VersionCounts::pathOf)
+                        .collect(Collectors.toSet());
+        if (clean == null) {
+            counts.atEnd.keySet().stream()
+                    .filter(subject ->
+                            isOfColumn(subject)
+                                    && !oldPaths.contains(VersionCounts.pathOf(subject)))
+                    .forEach(subject ->
+                            findings.openQuestions.add(
+                                    "the column %s is new".formatted(columnOf(subject))));
+            return;
+        }
+        Map<String, String> differences = new TreeMap<>();
+        for (String subject : clean.afterOld.keySet()) {
+            // Both runs have the same warm-up, but only the clean start can count its rows in a new
+            // column.
+            long expected =
+                    clean.beforeOld.getOrDefault(subject, 0L)
+                            + counts.completeBatches * clean.perBatch(subject);
+            long found = counts.atEnd.getOrDefault(subject, 0L);
+            if (isOfColumn(subject)
+                    && !oldPaths.contains(VersionCounts.pathOf(subject))
+                    && clean.perBatch(subject) > 0
+                    && clean.surplus(subject) >= 0
+                    && found < expected) {
+                differences.putIfAbsent(
+                        VersionCounts.fieldOf(subject),
+                        "%s (%s %s, instead of %s)"
+                                .formatted(columnOf(subject), found, inWords(subject), expected));
+            }
+        }
+        if (!differences.isEmpty()) {
+            findings.doubts.add(
+                    "new columns differ from a clean start of the new version, and no read shows whether that matters: %s. Add an operation with  at: end, or  ignore: [%s]  under serial"
+                            .formatted(
+                                    String.join(", ", differences.values()),
+                                    String.join(", ", differences.keySet())));
+        }
+    }
+
+    private static boolean isOfColumn(String subject) {
+        return VersionCounts.pathOf(subject).matches("rows/[^/]+/.+");
+    }
+
+    /// `orders.state`
+    private static String columnOf(String subject) {
+        String[] parts = VersionCounts.pathOf(subject).split("/", 3);
+        return parts[1] + "." + parts[2];
     }
 
     private static String inWords(String subject) {
@@ -84,54 +197,5 @@ final class KeptCounts {
             return "calls to the stub " + parts[1];
         }
         return "rows in " + parts[1] + (parts.length == 3 ? " where " + parts[2] : "");
-    }
-
-    private boolean areAllRead() {
-        List<Operation> failed =
-                run.batches.stream()
-                        .flatMap(this::countingReads)
-                        .filter(read -> read.outcome() != Outcome.OK)
-                        .toList();
-        failed.forEach(read ->
-                run.unreadable.add(
-                        "the rows and calls, which could not be counted: " + read.error()));
-        return failed.isEmpty();
-    }
-
-    /// The last attempt of each.
-    private Stream<Operation> countingReads(VersionBatch batch) {
-        Map<String, Operation> last = new TreeMap<>();
-        run.operationsOf(batch).stream()
-                .filter(read -> read.f().startsWith(Operation.OF_CHECK))
-                .forEach(read -> last.put(read.f(), read));
-        return last.values().stream();
-    }
-
-    private Map<String, Long> countsOf(VersionBatch batch) {
-        Map<String, Long> counts = new TreeMap<>();
-        countingReads(batch).map(KeptCounts::countsIn).forEach(counts::putAll);
-        counts.keySet().removeIf(this::isIgnored);
-        return counts;
-    }
-
-    /// The serial check's name for a column is `rows/TABLE/added/*/COLUMN`.
-    private boolean isIgnored(String subject) {
-        String[] pathAndCondition = subject.split(" (=|is) ", 2);
-        String path =
-                pathAndCondition[0].replaceFirst(
-                        "^(rows/[^/]+)", "$1/" + RowChange.ADDED + Field.ELEMENTS);
-        return run.ignored().stream().anyMatch(pattern -> Field.isWithin(path, pattern))
-                || (subject.contains(" = ") && run.namesNode(pathAndCondition[1]));
-    }
-
-    private static Map<String, Long> countsIn(Operation read) {
-        Map<String, Long> counts = new TreeMap<>();
-        if (read.result() instanceof Result.Value(List<?> calls)) {
-            counts.put(read.f().substring(Operation.OF_CHECK.length()), (long) calls.size());
-        } else if (read.result() instanceof Result.Value(Map<?, ?> rows)) {
-            rows.forEach((subject, count) ->
-                    counts.put(String.valueOf(subject), ((Number) count).longValue()));
-        }
-        return counts;
     }
 }

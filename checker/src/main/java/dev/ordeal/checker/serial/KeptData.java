@@ -1,239 +1,204 @@
 package dev.ordeal.checker.serial;
 
+import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
-import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.serial.KeyHistory.Reads;
 import dev.ordeal.checker.serial.VersionBatch.Stage;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import dev.ordeal.checker.serial.VersionReferences.Deviation;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Compares what the new version reads for each acknowledged key with what each version leaves by itself. A field must have the value on
-/// which all references agree, or at least be there if all have it. So a field that only one version has is not compared.
+/// Compares what the new version reads for each acknowledged key with [VersionReferences]:
+///
+/// | the references | show |
+/// |---|---|
+/// | the keys of each version, as that version reads them | lost data in a field that both versions have |
+/// | the same keys, all read by the new version | a write that a new field has missed, as after a backfill |
+/// | the keys of the old version and of a [CleanStart] | wrong data on fresh keys after the upgrade |
 final class KeptData {
-    private static final int MAX_QUOTED = 120;
-
     private final VersionHistory run;
-    private final SharedTrees trees = new SharedTrees();
-    private final Map<String, Reads> onOld;
-    private final Map<String, Reads> atEnd;
-    private final StateReader reader;
+    private final @Nullable CleanStart cleanStart;
+    private final VersionFindings findings;
+    private final VersionReads reads;
     private final Set<String> compared = new TreeSet<>();
 
-    KeptData(VersionHistory run) {
+    KeptData(VersionHistory run, @Nullable CleanStart cleanStart, VersionFindings findings) {
         this.run = run;
-        onOld = readsOf(run.of(Stage.OLD_READS).getLast());
-        atEnd = readsOf(run.of(Stage.NEW_READS).getLast());
-        List<String> ignored = new ArrayList<>(run.ignored());
-        ignored.addAll(truncatedReads());
-        reader = new StateReader(List.of(), run.keys(), ignored, trees);
-        onOld.forEach(reader::learnNames);
-        atEnd.forEach(reader::learnNames);
+        this.cleanStart = cleanStart;
+        this.findings = findings;
+        reads = run.reads();
     }
 
     /// Returns the fields that were compared.
     Set<String> judge() {
-        Map<Integer, List<State>> references = new HashMap<>();
+        noteUnusableReads();
         int uncertainKeys = 0;
-        for (VersionBatch batch : run.of(Stage.OLD, Stage.STOP, Stage.MIXED)) {
+        for (VersionBatch batch :
+                run.withDistinctKeys(Stage.OLD, Stage.STOP, Stage.MIXED, Stage.OLD_OBJECTS)) {
             for (String key : batch.keys()) {
-                List<State> usual =
-                        references.computeIfAbsent(run.placeOf(key), this::referencesAt);
-                Reads reads = atEnd.get(key);
-                if (!run.hasEachEffectOnce(key)) {
+                if (run.hasEachEffectOnce(key)) {
+                    compare(batch, key);
+                } else {
                     uncertainKeys++;
-                } else if (reads != null && usual.size() == 2 * VersionCheck.REFERENCES) {
-                    compare(batch, key, reads, usual);
                 }
             }
         }
-        if (uncertainKeys > 0 && !atEnd.isEmpty()) {
-            run.gaps.add(
+        if (uncertainKeys > 0 && !reads.atEnd.isEmpty()) {
+            findings.gaps.add(
                     "the reads of %s, on which a request had an unknown outcome or never succeeded"
                             .formatted(Plural.plain(uncertainKeys, "key")));
+        }
+        if (run.hasOldObjects()) {
+            VersionBatch fresh = run.of(Stage.NEW).getLast();
+            fresh.keys().stream()
+                    .filter(run::isUndisturbed)
+                    .forEach(key -> compareWithCleanStart(fresh, key));
+            new ChangedFields(run, findings).judge();
         }
         return compared;
     }
 
-    private List<State> referencesAt(int place) {
-        List<State> states = new ArrayList<>();
-        for (VersionBatch batch : run.of(Stage.OLD, Stage.NEW)) {
-            String key = batch.keys().get(place);
-            Reads reads = (batch.stage() == Stage.OLD ? onOld : atEnd).get(key);
-            if (reads != null && run.isUndisturbed(key)) {
-                states.add(reader.read(key, reads, Noise.none()));
-            } else if (!run.isUndisturbed(key)) {
-                run.changesOf(key).stream()
-                        .filter(change -> change.outcome() != Outcome.OK)
-                        .forEach(failed ->
-                                run.gaps.add(
-                                        "the data after %s, which does not always succeed on one version alone"
-                                                .formatted(failed.f())));
-            }
+    private void noteUnusableReads() {
+        if (reads.wasRateLimited) {
+            findings.unreadable.add("the keys whose reads got HTTP 429: raise the rate limit");
         }
-        return states;
-    }
-
-    private void compare(VersionBatch batch, String key, Reads reads, List<State> references) {
-        State state = reader.read(key, reads, Noise.none());
-        boolean isRetried = !run.isUndisturbed(key);
-        String when = batch.stage() == Stage.OLD ? "by the old version" : batch.state();
-        for (Field field :
-                references.getFirst().values().keySet().stream()
-                        .sorted(Field.OUTER_FIRST)
-                        .toList()) {
-            Optional<String> wrong =
-                    field.aspect() == Field.Aspect.ROWS
-                            ? Optional.empty()
-                            : whatIsWrong(field, state, references, isRetried);
-            if (wrong.isPresent()) {
-                String status = reads.statuses().get(field.read());
-                List<Operation> changes = run.changesOf(key);
-                run.addViolation(
-                        "data lost in the upgrade",
-                        status == null ? field.path() : field.read(),
-                        "%s of %s was acknowledged %s, but on the new version %s"
-                                .formatted(
-                                        changes.getLast().f(),
-                                        key,
-                                        isRetried ? "after a retry" : when,
-                                        status == null
-                                                ? SerialKeys.renamed(
-                                                        wrong.get(), SerialKeys.COMMON_KEY, key)
-                                                : field.read() + " gets " + status),
-                        Stream.concat(changes.stream(), reads.operations().stream()).toList());
-                return;
-            }
-        }
-    }
-
-    /// A retry comes minutes late, which may change a value, as when an offer has expired. Its fields only have to be there.
-    private Optional<String> whatIsWrong(
-            Field field, State state, List<State> references, boolean isRetried) {
-        List<String> usual = references.getFirst().at(field);
-        if (references.stream().anyMatch(reference -> reference.at(field).isEmpty())) {
-            // What a client has written can still be recognized in a field that was renamed.
-            List<String> moved =
-                    usual.stream()
-                            .filter(value ->
-                                    SerialKeys.allIn(value).contains(SerialKeys.COMMON_KEY)
-                                            && references.stream()
-                                                    .allMatch(reference -> has(reference, value)))
-                            .toList();
-            moved.forEach(value -> compared.add(field.path()));
-            return moved.stream()
-                    .filter(value -> !has(state, value))
-                    .findFirst()
-                    .map(value ->
-                            "no field has %s, which was in %s"
-                                    .formatted(quoted(List.of(value)), field.path()));
-        }
-        if (field.aspect() != Field.Aspect.STATUS) {
-            compared.add(field.path());
-        }
-        boolean isFixed =
-                !isRetried
-                        && references.stream()
-                                .allMatch(reference -> reference.at(field).equals(usual))
-                        && usual.stream().noneMatch(run::namesNode);
-        if (isFixed ? state.at(field).equals(usual) : !state.at(field).isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                "%s is %s. On each version alone, it is %s"
-                        .formatted(
-                                field.isStructural()
-                                        ? "the "
-                                                + field.aspect().name().toLowerCase(Locale.ROOT)
-                                                + " of "
-                                                + field.path()
-                                        : field.path(),
-                                state.at(field).isEmpty()
-                                        ? absenceOf(field)
-                                        : quoted(state.at(field)),
-                                isFixed ? quoted(usual) : "not"));
-    }
-
-    private static String absenceOf(Field field) {
-        if (field.aspect() == Field.Aspect.STATUS) {
-            return "a success";
-        }
-        return field.aspect() == Field.Aspect.LENGTH ? "0" : "missing";
-    }
-
-    private static boolean has(State state, String value) {
-        return state.values().values().stream().anyMatch(values -> values.contains(value));
-    }
-
-    private static String quoted(List<String> values) {
-        String text = values.size() == 1 ? values.getFirst() : values.toString();
-        return text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "…";
-    }
-
-    /// A read that lists the data of all keys may return only the newest. It then no longer grows with each batch.
-    private List<String> truncatedReads() {
-        List<VersionBatch> newest = run.of(Stage.NEW).reversed();
-        List<String> names =
-                run.batches.getFirst().reads().stream()
-                        .filter(read -> {
-                            long listed = keysListed(newest.getFirst(), read);
-                            return listed > 1 && listed <= keysListed(newest.get(1), read);
-                        })
-                        .toList();
-        names.forEach(read ->
-                run.gaps.add(
+        reads.truncated.forEach(read ->
+                findings.gaps.add(
                         read
                                 + ", which lists only some of the keys: read the data of {key}, or add  pages"));
-        return names;
+        run.of(Stage.OLD, Stage.NEW).stream()
+                .flatMap(batch -> batch.keys().stream())
+                .filter(key -> !run.isUndisturbed(key))
+                .flatMap(key -> run.changesOf(key).stream())
+                .filter(change -> change.outcome() != Outcome.OK)
+                .forEach(failed ->
+                        findings.gaps.add(
+                                "the data after %s, which does not always succeed on one version alone"
+                                        .formatted(failed.f())));
     }
 
-    private long keysListed(VersionBatch batch, String read) {
-        return run.operationsOf(batch).stream()
-                .filter(operation -> operation.f().equals(read))
-                .mapToLong(operation ->
-                        SerialKeys.allIn(operation.result().toString()).stream()
-                                .filter(run.keys()::contains)
-                                .distinct()
-                                .count())
-                .max()
-                .orElse(0);
+    private void compare(VersionBatch batch, String key) {
+        int place = run.placeOf(key);
+        VersionReferences ofNew = reads.atEnd.references(Stage.NEW, place);
+        VersionReferences ofBoth = reads.onOld.references(Stage.OLD, place).and(ofNew);
+        Optional<Deviation> deviation = deviationAtEnd(key, ofBoth);
+        if (deviation.isPresent() && batch.stage() == Stage.OLD_OBJECTS) {
+            confirm(batch, key, deviation.get(), ofBoth);
+        } else if (deviation.isPresent()) {
+            findings.missesData = true;
+            findings.addViolation(evidence(batch, key, deviation.get()));
+        } else if (run.hasOldObjects() && batch.stage() != Stage.OLD) {
+            VersionReferences readByNew = reads.atEnd.references(Stage.OLD, place).and(ofNew);
+            deviationAtEnd(key, readByNew)
+                    .ifPresent(found -> confirm(batch, key, found, readByNew));
+        }
     }
 
-    private Map<String, Reads> readsOf(VersionBatch round) {
-        Map<String, Reads> byKey = new LinkedHashMap<>();
-        for (Operation read : run.operationsOf(round).stream().filter(run::isRead).toList()) {
-            Reads reads =
-                    byKey.computeIfAbsent(
-                            VersionHistory.keyOf(read),
-                            key ->
-                                    new Reads(
-                                            round.fromNanos(),
-                                            new TreeMap<>(),
-                                            new TreeMap<>(),
-                                            new ArrayList<>()));
-            reads.operations().add(read);
-            reads.statuses().remove(Reads.nameOf(read)); // Of repeated reads, the last one counts.
-            if (read.outcome() == Outcome.OK
-                    && read.result() instanceof Result.Value(Object value)
-                    && value != null) {
-                reads.results().put(Reads.nameOf(read), trees.of(value));
-            } else {
-                reads.statuses().put(Reads.nameOf(read), run.answerTo(read));
-            }
+    private Optional<Deviation> deviationAtEnd(String key, VersionReferences references) {
+        State state = reads.atEnd.state(key).orElse(null);
+        if (state == null || !references.areComplete(2)) {
+            return Optional.empty();
         }
-        if (byKey.values().removeIf(reads -> reads.statuses().containsValue("HTTP 429"))) {
-            run.unreadable.add("the keys whose reads got HTTP 429: raise the rate limit");
+        references.comparedPaths().forEach(compared::add);
+        return references.deviationOf(state, !run.isUndisturbed(key));
+    }
+
+    /// Accuses the upgrade if the same key of the clean start is right.
+    private void confirm(
+            VersionBatch batch, String key, Deviation deviation, VersionReferences references) {
+        boolean isOld = batch.stage() == Stage.OLD_OBJECTS;
+        String path = deviation.field().path();
+        findings.missesData = true;
+        findings.hasUnusualOldObject |= isOld;
+        if (cleanStart == null) {
+            findings.openQuestions.add(path + " differs " + batch.state());
+            return;
         }
-        return byKey;
+        String twin = cleanStart.twinOf(batch, key).orElse("");
+        boolean isTwinRight =
+                cleanStart
+                        .run
+                        .reads()
+                        .atEnd
+                        .state(twin)
+                        .filter(state ->
+                                references
+                                        .deviationIn(
+                                                deviation.field(), state, !run.isUndisturbed(key))
+                                        .isEmpty())
+                        .isPresent();
+        if (!isTwinRight) {
+            findings.gaps.add(
+                    path
+                            + ", which also varies on the new version alone, with restarts or with the age of an object");
+        } else if (isOld && !cleanStart.isAsOld(twin, key)) {
+            findings.doubts.add(
+                    path
+                            + " differs on objects from before the deployment"
+                            + CleanStart.MAY_HAVE_EXPIRED);
+        } else {
+            findings.addConfirmed(evidence(batch, key, deviation));
+        }
+    }
+
+    /// The two runs may wait for late work for different times, in which data expires. So a field must already be wrong in the first round.
+    private void compareWithCleanStart(VersionBatch batch, String key) {
+        int place = run.placeOf(key);
+        VersionReferences ofOld = reads.onOld.references(Stage.OLD, place);
+        State first = reads.onNew.state(key).orElse(null);
+        State last = reads.atEnd.state(key).orElse(null);
+        if (first == null || last == null || !ofOld.areComplete(1)) {
+            return;
+        }
+        if (cleanStart == null) {
+            ofOld.deviationOf(first, false)
+                    .ifPresent(changed ->
+                            findings.openQuestions.add(
+                                    changed.field().path() + " has changed with the upgrade"));
+            return;
+        }
+        cleanStart
+                .placeFor(place)
+                .map(own -> ofOld.and(cleanStart.run.reads().onNew.references(Stage.NEW, own)))
+                .filter(references -> references.areComplete(2))
+                .flatMap(references ->
+                        references
+                                .deviationOf(first, false)
+                                .flatMap(early ->
+                                        references.deviationIn(early.field(), last, false)))
+                .ifPresent(deviation -> findings.addConfirmed(evidence(batch, key, deviation)));
+    }
+
+    private Evidence evidence(VersionBatch batch, String key, Deviation deviation) {
+        Reads last = reads.atEnd.reads(key).orElseThrow();
+        Field field = deviation.field();
+        String status = last.statuses().get(field.read());
+        List<Operation> changes = run.changesOf(key);
+        return VersionFindings.evidence(
+                "data lost in the upgrade",
+                status == null ? field.path() : field.read(),
+                "%s of %s was acknowledged %s, but on the new version %s"
+                        .formatted(
+                                changes.getLast().f(),
+                                key,
+                                run.isUndisturbed(key) ? when(batch) : "after a retry",
+                                status == null
+                                        ? SerialKeys.renamed(
+                                                deviation.problem(), SerialKeys.COMMON_KEY, key)
+                                        : field.read() + " gets " + status),
+                Stream.concat(changes.stream(), last.operations().stream()).toList());
+    }
+
+    private static String when(VersionBatch batch) {
+        if (batch.stage() == Stage.OLD) {
+            return "by the old version";
+        }
+        return batch.stage() == Stage.NEW ? "after the upgrade" : batch.state();
     }
 }

@@ -3,16 +3,14 @@ package dev.ordeal.checker.serial;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.serial.VersionBatch.Stage;
+import dev.ordeal.checker.serial.VersionHistory.Slot;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// Finds the requests that work on both versions, but keep failing in a mixed state. A few failures after a restart are downtime, so
 /// batches are repeated until they work, and only the last ones count.
@@ -24,19 +22,18 @@ final class MixedRequests {
     /// Behind a load balancer, only some of the last batches reach the instance that fails.
     private static final int MIN_FAILURES = 3;
 
-    /// The same in all batches for the same request from the same client.
-    private record Slot(int place, String request, @Nullable String node) {}
-
     private final VersionHistory run;
+    private final VersionFindings findings;
 
-    MixedRequests(VersionHistory run) {
+    MixedRequests(VersionHistory run, VersionFindings findings) {
         this.run = run;
+        this.findings = findings;
     }
 
     /// For the mixed state in which the history ends.
     boolean needsAnotherBatch() {
         List<VersionBatch> state = states().getLast();
-        Set<Slot> working = workingOn(Stage.OLD);
+        Set<Slot> working = run.workingOn(Stage.OLD);
         long clean =
                 state.reversed().stream()
                         .takeWhile(batch -> failures(batch, working).isEmpty())
@@ -47,8 +44,8 @@ final class MixedRequests {
 
     /// Returns the names of the requests that work on both versions.
     Set<String> judge() {
-        Set<Slot> working = workingOn(Stage.OLD);
-        working.retainAll(workingOn(Stage.NEW));
+        Set<Slot> working = run.workingOn(Stage.OLD);
+        working.retainAll(run.workingOn(Stage.NEW));
         states().forEach(state -> judge(state, working));
         Set<String> names =
                 working.stream().map(Slot::request).collect(Collectors.toCollection(TreeSet::new));
@@ -57,7 +54,7 @@ final class MixedRequests {
                     .filter(request ->
                             request.outcome() != Outcome.OK && !names.contains(request.f()))
                     .forEach(request ->
-                            run.gaps.add(
+                            findings.gaps.add(
                                     "%s, which fails on a fresh key of the %s version (%s)"
                                             .formatted(
                                                     request.f(),
@@ -79,17 +76,18 @@ final class MixedRequests {
                                         .add(failure)));
         byRequest.forEach((request, failed) -> {
             if (failed.size() >= MIN_FAILURES) {
-                run.addViolation(
-                        "request fails between versions",
-                        request,
-                        "%s works on both versions, but fails %s: %s, in %s of the last %s attempts"
-                                .formatted(
-                                        request,
-                                        state.getFirst().state(),
-                                        run.answerTo(failed.getLast()),
-                                        failed.size(),
-                                        last.size()),
-                        failed.subList(0, MIN_FAILURES));
+                findings.addViolation(
+                        VersionFindings.evidence(
+                                "request fails between versions",
+                                request,
+                                "%s works on both versions, but fails %s: %s, in %s of the last %s attempts"
+                                        .formatted(
+                                                request,
+                                                state.getFirst().state(),
+                                                run.answerTo(failed.getLast()),
+                                                failed.size(),
+                                                last.size()),
+                                failed.subList(0, MIN_FAILURES)));
             }
         });
     }
@@ -106,45 +104,21 @@ final class MixedRequests {
         return states;
     }
 
-    private Set<Slot> workingOn(Stage version) {
-        Map<Slot, Integer> successes = new HashMap<>();
-        Set<Slot> failed = new HashSet<>();
-        for (VersionBatch batch : run.of(version)) {
-            for (Operation request : run.operationsOf(batch)) {
-                if (request.outcome() == Outcome.OK) {
-                    successes.merge(slotOf(request), 1, Integer::sum);
-                } else {
-                    failed.add(slotOf(request));
-                }
-            }
-        }
-        successes
-                .entrySet()
-                .removeIf(slot ->
-                        slot.getValue() < VersionCheck.REFERENCES
-                                || failed.contains(slot.getKey()));
-        return new HashSet<>(successes.keySet());
-    }
-
     /// The first of each request. A rate limit is no failure, and the data of an earlier batch may have expired.
     private Map<String, Operation> failures(VersionBatch batch, Set<Slot> working) {
         Map<String, Operation> failures = new LinkedHashMap<>();
         for (Operation request : run.operationsOf(batch)) {
-            int status = run.history.responses(request.index()).status();
+            int status = run.statusOf(request);
             boolean isExcused =
                     status == 429
                             || ((status == 404 || status == 410)
                                     && !batch.keys().contains(VersionHistory.keyOf(request)));
             if (request.outcome() != Outcome.OK
                     && !isExcused
-                    && working.contains(slotOf(request))) {
+                    && working.contains(run.slotOf(request))) {
                 failures.putIfAbsent(request.f(), request);
             }
         }
         return failures;
-    }
-
-    private Slot slotOf(Operation request) {
-        return new Slot(run.placeOf(VersionHistory.keyOf(request)), request.f(), request.node());
     }
 }

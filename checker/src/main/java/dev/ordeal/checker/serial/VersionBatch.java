@@ -39,6 +39,8 @@ public record VersionBatch(
         STOP,
         /// All nodes run, but not all have the same version, or the version that wrote the data.
         MIXED,
+        /// Its keys got all but their last requests before the deployment began. It is repeated, with the same keys, while those fail.
+        OLD_OBJECTS,
         NEW_WARM_UP,
         NEW,
         /// Is repeated while data is missing.

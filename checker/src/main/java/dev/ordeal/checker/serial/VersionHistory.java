@@ -1,40 +1,40 @@
 package dev.ordeal.checker.serial;
 
-import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.VersionChange;
-import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.linear.Words;
 import dev.ordeal.checker.serial.VersionBatch.Stage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/// The [VersionBatch]es of a history with their operations, and what the parts of the [VersionCheck] have made of them.
+/// The [VersionBatch]es of a history with their operations.
 final class VersionHistory {
     final History history;
     final List<VersionBatch> batches;
-    final List<Evidence> violations = new ArrayList<>();
 
-    /// What could not be compared, and why.
-    final Set<String> gaps = new LinkedHashSet<>();
-
-    /// What the application should have shown, but could not be read. It may hide a violation.
-    final Set<String> unreadable = new LinkedHashSet<>();
+    /// The same in all batches for the same request from the same client.
+    record Slot(int place, String request, @Nullable String node) {
+        Slot at(int otherPlace) {
+            return new Slot(otherPlace, request, node);
+        }
+    }
 
     private final NavigableMap<Long, Operation> byTime = new TreeMap<>();
     private final Map<String, List<Operation>> changesByKey = new HashMap<>();
     private final Map<String, Integer> places = new HashMap<>();
-    private final List<Pattern> nodeNames;
+    private final List<String> nodeNames;
+    private @Nullable VersionReads reads;
 
     VersionHistory(History history) {
         this.history = history;
@@ -43,9 +43,6 @@ final class VersionHistory {
                 VersionChange.allIn(history).stream()
                         .flatMap(change -> change.nodes().stream())
                         .distinct()
-                        .map(node ->
-                                Pattern.compile(
-                                        "(?<!\\p{Alnum})" + Pattern.quote(node) + "(?!\\p{Alnum})"))
                         .toList();
         batches.forEach(
                 batch -> batch.keys().forEach(key -> places.put(key, batch.keys().indexOf(key))));
@@ -87,6 +84,78 @@ final class VersionHistory {
         return batches.stream().filter(batch -> List.of(stages).contains(batch.stage())).toList();
     }
 
+    /// The same without the repetitions of a batch.
+    List<VersionBatch> withDistinctKeys(Stage... stages) {
+        Set<List<String>> seen = new HashSet<>();
+        return of(stages).stream()
+                .filter(batch -> batch.keys().isEmpty() || seen.add(batch.keys()))
+                .toList();
+    }
+
+    /// A batch and its repetitions.
+    List<VersionBatch> attemptsOf(VersionBatch first) {
+        return of(first.stage()).stream()
+                .filter(batch -> batch.keys().equals(first.keys()))
+                .toList();
+    }
+
+    /// False for the plans up to format 8, which use only fresh keys.
+    boolean hasOldObjects() {
+        return !of(Stage.OLD_OBJECTS).isEmpty();
+    }
+
+    /// The history must have a round of reads on each version.
+    VersionReads reads() {
+        if (reads == null) {
+            reads = new VersionReads(this);
+        }
+        return reads;
+    }
+
+    /// The number of keys in a batch after the warm-up.
+    int places() {
+        return of(Stage.OLD).getFirst().keys().size();
+    }
+
+    /// The requests of the keys at a place, with their nodes. Unlike the place, it is the same in another run.
+    List<String> scriptAt(int place) {
+        return changesOf(of(Stage.WARM_UP).getLast().keys().get(place)).stream()
+                .map(request -> request.f() + " at " + request.node())
+                .toList();
+    }
+
+    /// The time from the first request of a key to the first attempt of its last one.
+    long ageNanos(String key) {
+        List<Operation> changes = changesOf(key);
+        int last = Math.min(changes.size(), changesOf(modelOf(key)).size()) - 1;
+        return last < 0 ? 0 : changes.get(last).invokedNanos() - changes.getFirst().invokedNanos();
+    }
+
+    Slot slotOf(Operation request) {
+        return new Slot(placeOf(keyOf(request)), request.f(), request.node());
+    }
+
+    /// The requests that succeeded in all references of a version.
+    Set<Slot> workingOn(Stage version) {
+        Map<Slot, Integer> successes = new HashMap<>();
+        Set<Slot> failed = new HashSet<>();
+        for (VersionBatch batch : of(version)) {
+            for (Operation request : operationsOf(batch)) {
+                if (request.outcome() == Outcome.OK) {
+                    successes.merge(slotOf(request), 1, Integer::sum);
+                } else {
+                    failed.add(slotOf(request));
+                }
+            }
+        }
+        successes
+                .entrySet()
+                .removeIf(slot ->
+                        slot.getValue() < VersionCheck.REFERENCES
+                                || failed.contains(slot.getKey()));
+        return new HashSet<>(successes.keySet());
+    }
+
     Collection<Operation> operationsOf(VersionBatch batch) {
         return byTime.subMap(batch.fromNanos(), batch.toNanos()).values();
     }
@@ -126,8 +195,12 @@ final class VersionHistory {
                 .toList();
     }
 
+    int statusOf(Operation request) {
+        return history.responses(request.index()).status();
+    }
+
     String answerTo(Operation failed) {
-        int status = history.responses(failed.index()).status();
+        int status = statusOf(failed);
         return status >= 300
                 ? "HTTP " + status
                 : Objects.requireNonNullElse(failed.error(), "no value");
@@ -135,23 +208,6 @@ final class VersionHistory {
 
     /// Such a value may only say which instance did the work.
     boolean namesNode(String value) {
-        return nodeNames.stream().anyMatch(name -> name.matcher(value).find());
-    }
-
-    /// @param subject the request or the field, which is part of the id of the bug
-    void addViolation(String kind, String subject, String sentence, List<Operation> operations) {
-        FailureSite site = new FailureSite("", kind, subject, "");
-        if (violations.stream().noneMatch(earlier -> site.equals(earlier.site()))) {
-            violations.add(
-                    new Evidence(
-                            kind,
-                            sentence,
-                            operations.stream().map(Operation::index).toList(),
-                            List.of(),
-                            List.of(),
-                            List.of(),
-                            site,
-                            null));
-        }
+        return nodeNames.stream().anyMatch(name -> Words.contains(value, name));
     }
 }

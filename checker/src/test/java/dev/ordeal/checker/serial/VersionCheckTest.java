@@ -17,7 +17,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Histories of an application with one change and one read, whose batches have one key.
+/// Histories of an application with one change and one read, whose batches have one fresh key, as in the plans up to format 8.
 final class VersionCheckTest {
     private final HistoryInMemory log = new HistoryInMemory();
     private final Map<String, Stage> written = new LinkedHashMap<>();
@@ -112,7 +112,7 @@ final class VersionCheckTest {
         log.nemesis(new VersionChange(++nanos, List.of("db"), "new version", true).event());
         references(Stage.NEW_WARM_UP, Stage.NEW, Stage.NEW_READS);
         batch(Stage.END, List.of(), () -> {});
-        return VersionCheck.judge(log.exactHistory(), true);
+        return VersionCheck.judge(log.exactHistory(), null, true);
     }
 
     @Test
@@ -191,7 +191,7 @@ final class VersionCheckTest {
     void aRunThatEndsEarlyIsUndecided() {
         references(Stage.WARM_UP, Stage.OLD, Stage.OLD_READS);
 
-        assertThat(VersionCheck.judge(log.exactHistory(), true).verdict())
+        assertThat(VersionCheck.judge(log.exactHistory(), null, true).verdict())
                 .isInstanceOf(Verdict.Undecided.class);
     }
 

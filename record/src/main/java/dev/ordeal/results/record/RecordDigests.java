@@ -114,6 +114,9 @@ public record RecordDigests(String ended, Map<String, Digest> files) {
 
     private static List<String> recorded(RunDirectory directory) {
         List<String> files = new ArrayList<>(List.of("spec.json", "history.jsonl"));
+        if (Files.exists(directory.cleanStart())) {
+            files.add(RunDirectory.CLEAN_START);
+        }
         for (String node : directory.nodeNames()) {
             for (String stream :
                     List.of(

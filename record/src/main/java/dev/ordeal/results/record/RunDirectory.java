@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 /// Runs may start at the same moment, in any number of processes: each gets its own folder, and `results/latest` always points at a
 /// complete one.
 public record RunDirectory(Path path) {
+    public static final String CLEAN_START = "clean-start.jsonl";
+
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
 
@@ -152,6 +154,11 @@ public record RunDirectory(Path path) {
     }
 
     /// The folder with a folder for each node, which contains its streams and its log.
+    /// The history of an upgrade's plan with the new version from the start. It exists only if the check of the versions has needed it.
+    public Path cleanStart() {
+        return path.resolve(CLEAN_START);
+    }
+
     public Path nodes() {
         return path.resolve("nodes");
     }

@@ -356,6 +356,20 @@ public final class Session {
 
     /// Judges the record. After a cancellation it takes seconds, so that a large record may be undecided; `check` judges it again.
     JudgedRun judge(Cancellation cancellation) {
+        CleanStartRun cleanStart = new CleanStartRun(scenario, directory, cancellation);
+        JudgedRun judged = judgeOnce(cancellation);
+        if (!cleanStart.isNeededBy(judged.judgement())) {
+            return judged;
+        }
+        notes.accept(
+                "seed %s: comparing it with a clean start of the new version"
+                        .formatted(scenario.spec().seed()));
+        progress.accept("on the new version alone");
+        cleanStart.addToRecord();
+        return judgeOnce(cancellation);
+    }
+
+    private JudgedRun judgeOnce(Cancellation cancellation) {
         if (cancellation.isCancelled()) {
             return judge(HASTY);
         }

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.execute;
 
 import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.declared.EarlierResult;
@@ -130,7 +131,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
         return Failure.isUnanswered(failure) ? Outcome.Cause.UNANSWERED : Outcome.Cause.NOT_STARTED;
     }
 
-    private static Outcome judge(
+    private Outcome judge(
             RunDirectory directory,
             Scenario plan,
             Map<String, EarlierResult> earlier,
@@ -146,8 +147,15 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                 Session.facts(judged, 0, OffsetDateTime.now(ZoneId.systemDefault()), "", List.of())
                         .inSearch());
         UserChecks.write(directory, plan, earlier);
+        CleanStartRun.discardEarlier(directory);
         RecordDigests.write(directory);
         RunRecord record = JudgedRun.record(directory);
+        Judgement judgement = new Judge().judge(record, BOUNDS);
+        CleanStartRun cleanStart = new CleanStartRun(plan, directory, cancellation);
+        if (cleanStart.isNeededBy(judgement)) {
+            cleanStart.addToRecord();
+            judgement = new Judge().judge(record, BOUNDS);
+        }
         History history = record.history();
 
         Set<Integer> struck =
@@ -170,12 +178,6 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                                 ErrorWarnings.of(directory, history).byStatus())
                         : Outcome.Trace.NONE;
         return new Outcome(
-                record,
-                new Judge().judge(record, BOUNDS),
-                strikes,
-                Coverage.of(history),
-                history.endNanos(),
-                trace,
-                cut);
+                record, judgement, strikes, Coverage.of(history), history.endNanos(), trace, cut);
     }
 }

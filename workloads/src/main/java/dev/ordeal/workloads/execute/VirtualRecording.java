@@ -221,6 +221,7 @@ final class VirtualRecording {
     }
 
     private JudgedRun judge() {
+        CleanStartRun.discardEarlier(directory);
         RecordDigests.write(directory);
         return session.judge(cancellation);
     }

@@ -1,11 +1,19 @@
 package dev.ordeal.workloads.plan;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.Serializable;
+import java.util.List;
 
 /// The version from which a run upgrades, as its plan pins it.
 ///
 /// @param name a version, the whole id of a commit, or a path that is relative to the directory of the new description
-public record OldVersion(Kind kind, String name, Runs runs) implements Serializable {
+/// @param refusedPaths the sequences of requests whose last one the old version refuses. A control without that version stops there too
+public record OldVersion(
+        Kind kind,
+        String name,
+        Runs runs,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<List<String>> refusedPaths)
+        implements Serializable {
     public enum Kind {
         /// One of the versions that a built-in system lists.
         RELEASE,
@@ -21,6 +29,7 @@ public record OldVersion(Kind kind, String name, Runs runs) implements Serializa
     }
 
     public OldVersion {
+        refusedPaths = List.copyOf(refusedPaths);
         if (kind == Kind.REVISION && !name.matches("[0-9a-f]{40,64}")) {
             throw new IllegalArgumentException(
                     "a plan needs the whole id of a commit, not \"" + name + "\"");
@@ -28,11 +37,15 @@ public record OldVersion(Kind kind, String name, Runs runs) implements Serializa
     }
 
     public OldVersion(Kind kind, String name) {
-        this(kind, name, Runs.BOTH);
+        this(kind, name, Runs.BOTH, List.of());
     }
 
     public OldVersion running(Runs other) {
-        return new OldVersion(kind, name, other);
+        return new OldVersion(kind, name, other, refusedPaths);
+    }
+
+    public OldVersion refusing(List<List<String>> paths) {
+        return new OldVersion(kind, name, runs, paths);
     }
 
     /// Its name in messages and reports.

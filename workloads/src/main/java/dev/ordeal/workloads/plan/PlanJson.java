@@ -496,6 +496,7 @@ public final class PlanJson {
         if (plan.path("spec") instanceof ObjectNode spec) {
             OptionsJson.complete(spec);
             spec.putIfAbsent("upgradeFrom", NullNode.instance);
+            complete(List.of(spec.path("upgradeFrom")), "refusedPaths", JSON.createArrayNode());
         }
         if (plan.path("version").intValue() < 4
                 && plan.path("spec") instanceof ObjectNode spec

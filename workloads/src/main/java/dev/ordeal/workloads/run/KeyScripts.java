@@ -13,19 +13,22 @@ import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.FreshKeys;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.workload.DescribedWorkload;
 import dev.ordeal.workloads.workload.SerialValues;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/// The requests of [VersionProbes]. A script opens a fresh key, and sends the operations in the order of the description, up to one that
-/// changes something. A batch has each such script for each node that clients call, so each change is once the last thing on its key.
+/// The requests of [VersionProbes]. A script opens a fresh key, and sends the operations of one of the [RequestPaths]. A batch has a script
+/// for each path and each node that clients call.
 final class KeyScripts {
     /// After a restart, each stale connection of a pool may fail one request.
     static final int ATTEMPTS = 5;
@@ -36,7 +39,12 @@ final class KeyScripts {
     /// One key, and the requests that have not succeeded on it yet.
     ///
     /// @param lane the number of its client, from 0
-    record Script(String key, int lane, Deque<Operation> left) {}
+    /// @param done the names of those that have
+    record Script(String key, int lane, List<String> done, Deque<Operation> left) {
+        List<String> upToNext() {
+            return Stream.concat(done.stream(), Stream.of(left.getFirst().f())).toList();
+        }
+    }
 
     private final DescribedWorkload workload;
     private final OwnLoad own;
@@ -45,11 +53,13 @@ final class KeyScripts {
     private final EpisodeRequests requests;
     private final LoadTime time;
     private final int lanes;
-    private final List<String> kinds = new ArrayList<>();
+    private final RequestPaths paths;
+    private final List<List<String>> refusedPaths;
     private final boolean hasSecondKeys;
     private int keys;
 
-    KeyScripts(RunSpec spec, Cluster cluster, Clients clients, LoadTime time) {
+    KeyScripts(Scenario plan, Cluster cluster, Clients clients, LoadTime time) {
+        RunSpec spec = plan.spec();
         this.workload = (DescribedWorkload) spec.workload();
         this.own = workload.own().orElseThrow();
         this.comparison = spec.versionComparison().orElseThrow();
@@ -57,11 +67,8 @@ final class KeyScripts {
         this.time = time;
         requests = new EpisodeRequests(workload, cluster, clients, time);
         lanes = cluster.clientNodes().size();
-        comparison.requests().stream()
-                .map(SerialCheck.Request::operation)
-                .distinct()
-                .filter(name -> !comparison.reads().contains(name))
-                .forEach(kinds::add);
+        paths = new RequestPaths(comparison, plan.rules().predates(9));
+        refusedPaths = Objects.requireNonNull(spec.upgradeFrom()).refusedPaths();
         hasSecondKeys =
                 own.load().stream()
                         .flatMap(kind -> kind.values().values().stream())
@@ -71,27 +78,21 @@ final class KeyScripts {
     /// Empty if no operation is left.
     List<Script> newBatch() {
         List<Script> batch = new ArrayList<>();
-        for (int length = 1; length <= kinds.size(); length++) {
-            for (int lane = 0;
-                    lane < lanes && (length == kinds.size() || changes(kinds.get(length - 1)));
-                    lane++) {
-                batch.add(newScript(lane, length));
+        for (List<String> path : paths.all()) {
+            for (int lane = 0; lane < lanes; lane++) {
+                batch.add(newScript(lane, path));
             }
         }
         return batch;
     }
 
-    private boolean changes(String kind) {
-        return comparison.requests().stream()
-                .anyMatch(request -> request.operation().equals(kind) && !request.reads());
-    }
-
-    private Script newScript(int lane, int length) {
-        Script script = new Script(SerialKeys.key(keys++), lane, new ArrayDeque<>());
+    private Script newScript(int lane, List<String> path) {
+        Script script =
+                new Script(SerialKeys.key(keys++), lane, new ArrayList<>(), new ArrayDeque<>());
         keysOf(script).forEach(key -> script.left.addAll(workload.openings(key)));
-        for (int role = 1; role <= length; role++) {
+        for (int role = 1; role <= path.size(); role++) {
             Operation drawn =
-                    workload.ofKind(kinds.get(role - 1), script.key, Integer.toString(role));
+                    workload.ofKind(path.get(role - 1), script.key, Integer.toString(role));
             script.left.add(
                     SerialValues.of(
                             FreshKeys.withValue(drawn, SerialKeys.value(script.key, role)),
@@ -107,16 +108,19 @@ final class KeyScripts {
                 : List.of(script.key);
     }
 
-    /// Leaves the operations out of later scripts at which these have stopped. Returns whether there were any.
-    boolean dropFailedKinds(List<Script> batch) {
+    /// Leaves the requests out of later scripts at which these have stopped. Returns whether there were any.
+    boolean dropFailedRequests(List<Script> batch) {
         if (!batch.stream().allMatch(this::isOpened)) {
-            kinds.clear();
+            paths.dropAll();
+            return false;
         }
-        return kinds.removeAll(
-                batch.stream()
-                        .flatMap(script -> script.left.stream().limit(1))
-                        .map(Operation::f)
-                        .toList());
+        boolean hasDropped = false;
+        for (Script script : batch) {
+            if (!script.left.isEmpty()) {
+                hasDropped |= paths.drop(script.upToNext());
+            }
+        }
+        return hasDropped;
     }
 
     boolean isOpened(Script script) {
@@ -141,13 +145,16 @@ final class KeyScripts {
     }
 
     private CompletableFuture<Void> sendNext(Script script, Consumer<Script> onSuccess) {
+        if (refusedPaths.contains(script.upToNext())) {
+            return completedFuture(null);
+        }
         Operation next = script.left.getFirst();
         return send(script.lane, next)
                 .thenApply(CallResult::completion)
                 .thenAccept(result -> {
                     if (result instanceof Completion.Ok
                             || (result instanceof Completion.Refused && isOpening(next))) {
-                        script.left.removeFirst();
+                        script.done.add(script.left.removeFirst().f());
                         onSuccess.accept(script);
                     }
                 });

@@ -45,6 +45,11 @@ final class Rollout {
     interface Probes {
         Probes NONE = new Probes() {};
 
+        /// Nothing has been replaced yet. So many states follow: the mixed ones, and the one at the end of the deployment.
+        default CompletableFuture<Void> beforeDeployment(int states) {
+            return completedFuture(null);
+        }
+
         /// So many stops are about to follow each other.
         default CompletableFuture<Void> beforeStops(int stops) {
             return completedFuture(null);
@@ -161,13 +166,27 @@ final class Rollout {
         }
 
         CompletableFuture<Void> run() {
-            return (style == Upgrade.Style.ALL ? allAtOnce() : oneByOne())
+            return probes.beforeDeployment(states())
+                    .thenCompose(ready -> style == Upgrade.Style.ALL ? allAtOnce() : oneByOne())
                     .thenCompose(replaced -> runJobs(changes.jobs()))
                     .thenRun(() -> {
                         if (isLast && !load.isOver()) {
                             noteVersion(List.of(), target, true);
                         }
                     });
+        }
+
+        /// One after each node, and one before each node that has jobs which have not run yet.
+        private int states() {
+            if (style == Upgrade.Style.ALL || changes.nodes().isEmpty()) {
+                return 1;
+            }
+            Set<NodeId> jobs = new TreeSet<>();
+            int states = 0;
+            for (Change change : rollingOrder()) {
+                states += jobs.addAll(change.jobs().stream().map(Job::machine).toList()) ? 2 : 1;
+            }
+            return states;
         }
 
         /// Two choices that differ only in their lowest bit give opposite orders, so two runs have each pair of services both ways.
@@ -177,18 +196,19 @@ final class Rollout {
             return (strike.choice() & 1) == 0 ? nodes : nodes.reversed();
         }
 
+        private List<Change> rollingOrder() {
+            return shuffled().stream()
+                    .sorted(
+                            Comparator.comparing(Change::turn)
+                                    .thenComparingInt(change ->
+                                            change.turn() == Turn.ANY_TIME ? 0 : change.depth()))
+                    .toList();
+        }
+
         private CompletableFuture<Void> oneByOne() {
-            List<Change> order =
-                    shuffled().stream()
-                            .sorted(
-                                    Comparator.comparing(Change::turn)
-                                            .thenComparingInt(change ->
-                                                    change.turn() == Turn.ANY_TIME
-                                                            ? 0
-                                                            : change.depth()))
-                            .toList();
             return Futures.inTurn(
-                    order, change -> load.isOver() ? completedFuture(null) : replace(change));
+                    rollingOrder(),
+                    change -> load.isOver() ? completedFuture(null) : replace(change));
         }
 
         private CompletableFuture<Void> replace(Change change) {

@@ -24,7 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Sends equal batches of [KeyScripts] before, during and after a [Rollout], and records a [VersionBatch] for each.
+/// Sends equal batches of [KeyScripts] before, during and after a [Rollout], and records a [VersionBatch] for each. Most have fresh keys.
+/// In each state of the rollout, one more batch gets its last requests on objects that were created before the deployment.
 final class VersionProbes implements Rollout.Probes {
     /// Long enough for a job that runs every minute.
     private static final Duration SETTLE_IN_SIMULATION = Duration.ofSeconds(70);
@@ -37,6 +38,9 @@ final class VersionProbes implements Rollout.Probes {
     /// The pause grows by this much with each batch that fails in a mixed state.
     private static final long BACKOFF_NANOS = 250_000_000L;
 
+    /// The pause before a failed request on an old object is repeated. It doubles each time, so the attempts take a minute.
+    private static final long FIRST_RETRY_NANOS = 4_000_000_000L;
+
     private final Cluster cluster;
     private final Recorder recorder;
     private final Supplier<History> history;
@@ -44,6 +48,7 @@ final class VersionProbes implements Rollout.Probes {
     private final LoadTime time;
     private final KeyScripts scripts;
     private final boolean counts;
+    private final boolean usesOldObjects;
     private final Duration settle;
     private final Patience patience;
 
@@ -55,6 +60,9 @@ final class VersionProbes implements Rollout.Probes {
     /// Batches that lack only their last requests.
     private final Deque<List<Script>> prepared = new ArrayDeque<>();
 
+    /// The same from before the deployment, one for each state that is still to come.
+    private final Deque<List<Script>> oldObjects = new ArrayDeque<>();
+
     /// The last batch of the previous state, which the next one must be able to read.
     private List<Script> previous = List.of();
 
@@ -65,8 +73,9 @@ final class VersionProbes implements Rollout.Probes {
         history = recorder.keepEvents();
         comparison = spec.versionComparison().orElseThrow();
         time = new LoadTime(cluster.scheduler(), new CompletableFuture<>());
-        scripts = new KeyScripts(spec, cluster, clients, time);
+        scripts = new KeyScripts(plan, cluster, clients, time);
         counts = plan.onlyComparesVersions();
+        usesOldObjects = !plan.rules().predates(9);
         Duration usual = spec.cluster().isVirtual() ? SETTLE_IN_SIMULATION : SETTLE_IN_REAL_TIME;
         settle = comparison.waits() ? usual : spec.workload().own().orElseThrow().settle();
         patience = Patience.ofVersionCheck(plan);
@@ -87,8 +96,8 @@ final class VersionProbes implements Rollout.Probes {
     /// The first requests often create more than later ones, such as their user.
     private CompletableFuture<Void> warmUp() {
         return send(Stage.WARM_UP, "")
-                .thenCompose(
-                        batch -> scripts.dropFailedKinds(batch) ? warmUp() : completedFuture(null));
+                .thenCompose(batch ->
+                        scripts.dropFailedRequests(batch) ? warmUp() : completedFuture(null));
     }
 
     /// Sends batches in the order that they have around a stop. A field that depends on that order, such as the total of a user's cart,
@@ -131,6 +140,15 @@ final class VersionProbes implements Rollout.Probes {
     }
 
     @Override
+    public CompletableFuture<Void> beforeDeployment(int states) {
+        if (!usesOldObjects) {
+            return completedFuture(null);
+        }
+        Stream.generate(this::newBatch).limit(states).forEach(oldObjects::add);
+        return prepare(oldObjects);
+    }
+
+    @Override
     public CompletableFuture<Void> beforeStops(int stops) {
         Stream.generate(this::newBatch).limit(1L + stops).forEach(prepared::add);
         return prepare(prepared).thenCompose(ready -> whileStopped("just before a stop"));
@@ -145,7 +163,28 @@ final class VersionProbes implements Rollout.Probes {
 
     @Override
     public CompletableFuture<Void> inMixedState(String state) {
-        return time.waitFor(BOOT_NANOS).thenCompose(booted -> untilClear(state, 0));
+        return time.waitFor(BOOT_NANOS)
+                .thenCompose(booted -> untilClear(state, 0))
+                .thenCompose(clear -> useOldObjects(state));
+    }
+
+    /// Call it when fresh keys have shown that the downtime is over.
+    private CompletableFuture<Void> useOldObjects(String state) {
+        return oldObjects.isEmpty()
+                ? completedFuture(null)
+                : untilServed(oldObjects.remove(), state, 0);
+    }
+
+    private CompletableFuture<Void> untilServed(List<Script> batch, String state, int failures) {
+        return recorded(Stage.OLD_OBJECTS, state, batch, () -> completeAndRead(batch, batch))
+                .thenCompose(sent ->
+                        failures + 1 < KeyScripts.ATTEMPTS
+                                        && !time.isOver()
+                                        && VersionCheck.lastBatchFails(history.get())
+                                ? sleep(Duration.ofNanos(FIRST_RETRY_NANOS << failures))
+                                        .thenCompose(
+                                                later -> untilServed(batch, state, failures + 1))
+                                : completedFuture(null));
     }
 
     private CompletableFuture<Void> untilClear(String state, int sent) {
@@ -168,7 +207,8 @@ final class VersionProbes implements Rollout.Probes {
         return time.waitFor(BOOT_NANOS)
                 .thenCompose(booted -> send(Stage.NEW_WARM_UP, "just after the upgrade"))
                 .thenCompose(warm -> completeFailedScripts(0))
-                .thenCompose(completed -> references(Stage.NEW))
+                .thenCompose(completed -> useOldObjects("after the whole upgrade"))
+                .thenCompose(used -> references(Stage.NEW))
                 .thenCompose(sent -> awaitLateWork(settle))
                 .thenApply(compared ->
                         all.stream()
@@ -181,7 +221,10 @@ final class VersionProbes implements Rollout.Probes {
         List<Script> failed =
                 all.stream()
                         .skip(warmUpScripts)
-                        .filter(script -> !script.left().isEmpty())
+                        .filter(script ->
+                                !script.left().isEmpty()
+                                        && oldObjects.stream()
+                                                .noneMatch(batch -> batch.contains(script)))
                         .toList();
         return failed.isEmpty() || attempts == KeyScripts.ATTEMPTS
                 ? completedFuture(null)

@@ -123,9 +123,11 @@ final class RecordReader {
         digests.map(RecordDigests::ended)
                 .filter(ended -> !ended.equals(RecordDigests.COMPLETE))
                 .ifPresent(ended -> runDamages.add("the run did not end: it " + ended));
-        State spec = state("spec.json");
-        if (spec != State.SAME && spec != State.UNKNOWN) {
-            runDamages.add("spec.json was changed after the run");
+        for (String file : List.of("spec.json", RunDirectory.CLEAN_START)) {
+            State state = state(file);
+            if (state != State.SAME && state != State.UNKNOWN) {
+                runDamages.add(file + " was changed after the run");
+            }
         }
         if (facts.checks().isEmpty()) {
             runDamages.add("spec.json names no check");

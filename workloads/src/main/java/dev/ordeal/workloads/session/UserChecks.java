@@ -13,6 +13,7 @@ import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.EarlierResult;
 import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.HistoryWriter;
 import dev.ordeal.checker.serial.SerialCheck;
@@ -23,6 +24,7 @@ import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -132,7 +134,7 @@ public record UserChecks(
     }
 
     void writeTo(RunDirectory directory) {
-        if (!programs.isEmpty() || declaredChecks().findAny().isPresent()) {
+        if (!programs.isEmpty() || declaredChecks(directory).findAny().isPresent()) {
             StoredJson.write(directory.path().resolve(FILE), this);
         }
     }
@@ -162,14 +164,18 @@ public record UserChecks(
     }
 
     static boolean hasDeclared(RunDirectory directory) {
-        return read(directory).flatMap(UserChecks::declaredChecks).findAny().isPresent();
+        return read(directory)
+                .flatMap(checks -> checks.declaredChecks(directory))
+                .findAny()
+                .isPresent();
     }
 
     static List<Check> of(RunDirectory directory) {
         return read(directory)
                 .flatMap(checks ->
                         Stream.concat(
-                                checks.programChecks(directory.history()), checks.declaredChecks()))
+                                checks.programChecks(directory.history()),
+                                checks.declaredChecks(directory)))
                 .toList();
     }
 
@@ -183,7 +189,7 @@ public record UserChecks(
         return programs.stream().map(program -> program.check(history, this));
     }
 
-    private Stream<Check> declaredChecks() {
+    private Stream<Check> declaredChecks(RunDirectory directory) {
         Duration patience = Duration.ofSeconds(declaredWaitSeconds);
         if (serial != null) {
             return Stream.of(
@@ -193,7 +199,9 @@ public record UserChecks(
         Check versions =
                 Check.of(
                         VersionCheck.NAME,
-                        (record, bounds) -> VersionCheck.judge(record.history(), hasNoOwn));
+                        (record, bounds) ->
+                                VersionCheck.judge(
+                                        record.history(), cleanStartOf(directory), hasNoOwn));
         return Stream.concat(
                 comparesVersions ? Stream.of(versions) : Stream.empty(),
                 Stream.ofNullable(declared)
@@ -206,6 +214,12 @@ public record UserChecks(
                                                         record.history(),
                                                         patience,
                                                         earlierOf(check.name())))));
+    }
+
+    private static @Nullable History cleanStartOf(RunDirectory directory) {
+        return Files.exists(directory.cleanStart())
+                ? Histories.readWrittenExactly(directory.cleanStart())
+                : null;
     }
 
     /// Runs the programs of a plan on a history that belongs to no record.

@@ -125,6 +125,20 @@ final class UpgradeIT {
     }
 
     @Test
+    void aRequestMustWorkOnTheObjectsOfTheOldVersion() throws IOException {
+        change("counts-edits");
+        String failure =
+                "write works on each version alone, but fails on objects from before the deployment";
+
+        assertThat(project.ordeal(1, EXPLORE + "main --faults upgrade:all --tries 1"))
+                .contains(
+                        "the upgrade replaces api, worker; unchanged and not replaced: store",
+                        failure,
+                        NEEDS_UPGRADE);
+        assertThat(project.ordeal(1, "check DIR/results/latest")).contains(failure);
+    }
+
+    @Test
     void aNodeMustStartOnTheOldData() throws IOException {
         change("refuses-data");
 
@@ -165,6 +179,19 @@ final class UpgradeIT {
     void equalVersionsProveNothing() {
         assertThat(project.ordeal(2, RUN + "main"))
                 .contains("no service differs between the two versions");
+    }
+
+    @Test
+    @Tag("landing")
+    void equalVersionsCanBeSkipped() throws IOException {
+        shell("echo '# Notes' > README.md");
+        assertThat(project.ordeal(0, EXPLORE + "main --skip-unchanged")).startsWith("skipped: ");
+
+        assertThat(project.ordeal(0, RUN + "DIR/ordeal.yaml --skip-unchanged --json"))
+                .contains("\"verdict\":\"skipped\"");
+        assertThat(directory.resolve("results")).doesNotExist();
+        assertThat(project.ordeal(254, "run operations --system DIR/ordeal.yaml --skip-unchanged"))
+                .contains("needs --upgrade-from");
     }
 
     @Test

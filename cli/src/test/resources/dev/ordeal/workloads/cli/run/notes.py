@@ -29,7 +29,8 @@ def serve_store(path: str, value: object) -> object:
 
 def serve_api(key: str, text: object) -> object:
     if text is not None:
-        store(PREFIX + key, {"body" if CHANGE == "new-format" else "text": text, "state": "queued"})
+        counted = {"edits": (store(key) or {"edits": 0})["edits"] + 1} if CHANGE == "counts-edits" else {}
+        store(PREFIX + key, {"body" if CHANGE == "new-format" else "text": text, "state": "queued"} | counted)
         store("jobs", {ARGUMENT: PREFIX + key})
         return {}
     note = store(PREFIX + key)
