@@ -89,7 +89,8 @@ public final class BriefText {
         StringBuilder outline = new StringBuilder();
         boolean isQuoted = false;
         int depth = 0;
-        for (char next : text.toCharArray()) {
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
             isQuoted ^= next == '\'';
             if (!isQuoted && next == '(') {
                 depth++;

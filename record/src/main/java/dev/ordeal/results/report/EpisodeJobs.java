@@ -16,7 +16,8 @@ final class EpisodeJobs {
 
     private EpisodeJobs() {}
 
-    /// The calls that name the key, or else the writes, each with its transaction and with the read that led to it.
+    /// The calls that name the key, or else the writes, each with its transaction. A read and the write that it leads to
+    /// come together.
     static List<ServiceCall> of(ReportedRun run, SerialEpisode episode) {
         Operation first = episode.pair().getFirst();
         // A job that the request overtakes was held before the request was sent.
@@ -39,13 +40,24 @@ final class EpisodeJobs {
         Set<ServiceCall> calls = new LinkedHashSet<>();
         for (ServiceCall work : unlinked.stream().filter(isWork).toList()) {
             calls.addAll(work.transactionAmong(unlinked));
-            unlinked.subList(0, unlinked.indexOf(work)).reversed().stream()
-                    .filter(earlier -> earlier.from().equals(work.from()))
+            List<ServiceCall> ofNode =
+                    unlinked.stream().filter(call -> call.from().equals(work.from())).toList();
+            int place = ofNode.indexOf(work);
+            if (place > 0 && leadsTo(ofNode.get(place - 1), work)) {
+                calls.add(ofNode.get(place - 1));
+            }
+            ofNode.stream()
+                    .skip(place + 1L)
+                    .filter(later -> leadsTo(work, later))
                     .limit(1)
-                    .filter(earlier ->
-                            earlier.is(RecordedExchange::isRead) && earlier.readsFrom(work))
                     .forEach(calls::add);
         }
         return List.copyOf(calls);
+    }
+
+    private static boolean leadsTo(ServiceCall read, ServiceCall write) {
+        return read.is(RecordedExchange::isRead)
+                && write.is(RecordedExchange::isWrite)
+                && read.readsFrom(write);
     }
 }

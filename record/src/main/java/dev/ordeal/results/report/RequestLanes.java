@@ -340,6 +340,12 @@ final class RequestLanes {
                 .toList();
     }
 
+    /// The name of its lane, unless that is the node with which its route begins.
+    private String prefixOf(Row row) {
+        String name = lanes.get(row.lane).name();
+        return name.isEmpty() || row.route.startsWith(name + " ") ? "" : name + " ";
+    }
+
     private String line(Row row) {
         String label = row.label.isEmpty() ? "" : "  ◀ " + row.label;
         if (row.route.isEmpty()) {
@@ -347,10 +353,7 @@ final class RequestLanes {
         }
         return "%s%s%s: %s%s%s"
                 .formatted(
-                        row.lane == ALL
-                                ? ""
-                                : "    ".repeat(row.lane)
-                                        + (lanes.get(row.lane).name() + " ").stripLeading(),
+                        row.lane == ALL ? "" : "    ".repeat(row.lane) + prefixOf(row),
                         row.guess ? "(guess) " : "",
                         row.route,
                         row.text,

@@ -79,7 +79,7 @@ final class SerialJobsIT {
                         "announce: {http: \"POST /{key}/announce\"}\n  " + SCANS,
                         "courier: {start: [python3, -S, parcels.py, courier], count: 2, after: [api]}");
 
-        assertThat(service.ordeal(1, EXPLORE + "--faults hold --tries 8"))
+        assertThat(service.ordeal(1, EXPLORE + "--faults hold --tries 2"))
                 .containsPattern("VIOLATED.*announce . background job.*With only one worker")
                 .contains(
                         "Each job read `announced` before the `DEL announced` by the other took effect.");

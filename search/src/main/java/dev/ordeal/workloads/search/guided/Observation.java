@@ -78,7 +78,7 @@ record Observation(
         return done.result() == ExitCode.UNDECIDED
                 && done.doubt().isEmpty()
                 && lesson != null
-                && lesson.isOfCompleteSurvey()
+                && lesson.completesSurvey()
                 && done.outcome().judgement().findings().stream()
                         .allMatch(finding ->
                                 finding.check().equals(SerialCheck.NAME)

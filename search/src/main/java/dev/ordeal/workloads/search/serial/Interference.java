@@ -42,8 +42,8 @@ record Interference(
         return new Interference(pairing, hitsB, disruption, rank, crash, mayDelayJob);
     }
 
-    /// The same for a request with this footprint.
-    Interference of(Footprint footprint) {
+    /// The same, knowing whether its request has a job.
+    Interference withJobOf(Footprint footprint) {
         return new Interference(
                 pairing,
                 hitsB,

@@ -344,7 +344,7 @@ final class Pairings {
         all.addAll(againstOtherJobs(one, preparation, sent));
         all.addAll(withAllWorkers(one, preparation, sent));
         all.addAll(interruptions.afterAcknowledgement(preparation, sent, one.trace(), routes));
-        return all.stream().map(interference -> interference.of(one.footprint())).toList();
+        return all.stream().map(interference -> interference.withJobOf(one.footprint())).toList();
     }
 
     /// One for each service whose nodes were rivals in the job of this request, or in a slow job that may do its work.

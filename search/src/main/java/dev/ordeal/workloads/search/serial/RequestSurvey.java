@@ -89,13 +89,13 @@ final class RequestSurvey {
     /// The writing requests after which the others have been traced.
     private final List<Surveyed> followedWriters = new ArrayList<>();
 
-    /// The same for those that wait for a try, and for those of the planned one.
+    /// Those that wait for a try, and those of the planned one.
     private final Deque<Surveyed> waitingWriters = new ArrayDeque<>();
 
-    private final Set<RivalWorkers> rivalWorkers = new LinkedHashSet<>();
-    private final Set<Step.Name> periodicCalls = new HashSet<>();
     private final List<Surveyed> plannedWriters = new ArrayList<>();
     private final Set<Probe> plannedProbes = new LinkedHashSet<>();
+    private final Set<RivalWorkers> rivalWorkers = new LinkedHashSet<>();
+    private final Set<Step.Name> periodicCalls = new HashSet<>();
 
     /// Null when the survey is over.
     private @Nullable SerialTry planned;
@@ -221,11 +221,8 @@ final class RequestSurvey {
 
     /// About how many tries it still needs.
     int remainingTries() {
-        return isOver()
-                ? 0
-                : 1
-                        + (int) waitingWriters.stream().flatMap(this::affectedBy).count()
-                                / MAX_SEQUENCES_PER_TRY;
+        long waitingProbes = waitingWriters.stream().flatMap(this::affectedBy).count();
+        return isOver() ? 0 : 1 + (int) (waitingProbes / MAX_SEQUENCES_PER_TRY);
     }
 
     /// Takes the result of the [planned][#planned] try. One that ended too early is repeated once.

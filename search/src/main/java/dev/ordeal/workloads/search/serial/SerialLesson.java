@@ -130,7 +130,7 @@ public record SerialLesson(
         return new SerialLesson(other, pairs, samples, successes, otherJobs, metRateLimit);
     }
 
-    public boolean isOfCompleteSurvey() {
+    public boolean completesSurvey() {
         return problem.isEmpty() && !samples.isEmpty();
     }
 

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.search.serial;
 
 import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.checker.serial.PairResult;
+import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.Services;
@@ -177,6 +178,11 @@ public final class SerialSearch {
                                                 !suspectedPairs.contains(experiment.subject()))
                                         .thenComparingInt(experiment ->
                                                 list.earlier.of(experiment.id()).lastSearch())
+                                        // Its result tells whether the references of the others are
+                                        // serial.
+                                        .thenComparing(experiment ->
+                                                named(experiment.id()).purpose()
+                                                        != Purpose.ALL_WORKERS)
                                         .thenComparing(experiment -> experiment.kind() != preferred)
                                         .thenComparingInt(
                                                 experiment -> named(experiment.id()).rank())

@@ -129,7 +129,7 @@ public final class SerialVariants {
         List<Interference> distinct =
                 List.copyOf(
                         today.stream()
-                                .map(one -> one.of(ofA.footprint()))
+                                .map(one -> one.withJobOf(ofA.footprint()))
                                 .collect(
                                         Collectors.toMap(
                                                 Interference::id,

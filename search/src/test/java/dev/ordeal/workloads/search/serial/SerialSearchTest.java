@@ -1,9 +1,13 @@
 package dev.ordeal.workloads.search.serial;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checker.serial.SerialCheck;
+import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Episode;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.experiment.Account;
 import dev.ordeal.workloads.search.experiment.EarlierSearches;
@@ -11,6 +15,7 @@ import dev.ordeal.workloads.search.experiment.ExperimentList;
 import dev.ordeal.workloads.search.experiment.Sighting;
 import dev.ordeal.workloads.search.serial.ModelService.Behaviour;
 import dev.ordeal.workloads.search.trace.Step;
+import dev.ordeal.workloads.sim.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -206,6 +212,16 @@ final class SerialSearchTest {
         assertThat(list.account().remarksOn(Account.Topic.LEFT_OUT))
                 .contains(
                         "races at writes that are made only sometimes: \"call INSERT badges\" of api");
+    }
+
+    @Test
+    void aPlanWithoutSerialEpisodesHasNoLesson() throws IOException {
+        RunSpec spec = ModelService.describe(directory, List.of("like"));
+        Scenario plan = Scenario.of(spec, Simulation.calm(spec));
+        Outcome outcome = Outcome.empty(new Outcome.Cut(Outcome.Cause.FAILED, ""));
+
+        assertThatThrownBy(() -> SerialLesson.of(plan, outcome))
+                .isInstanceOf(NoSuchElementException.class);
     }
 
     @Test
