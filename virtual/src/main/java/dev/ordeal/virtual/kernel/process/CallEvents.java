@@ -10,6 +10,7 @@ import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.Memory.Iovec;
 import dev.ordeal.virtual.protocol.Access;
+import dev.ordeal.virtual.protocol.Shapes;
 import dev.ordeal.virtual.world.Endpoint;
 import dev.ordeal.virtual.world.Event;
 import java.util.ArrayList;

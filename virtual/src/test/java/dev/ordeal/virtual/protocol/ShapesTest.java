@@ -1,4 +1,4 @@
-package dev.ordeal.virtual.kernel.process;
+package dev.ordeal.virtual.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.ordeal.virtual.kernel.process;
+package dev.ordeal.virtual.protocol;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Takes out of names, lines and messages what differs from time to time, so that events of one sort have one kind.
-final class Shapes {
+public final class Shapes {
     /// So much of a message decides.
-    static final int HEAD_BYTES = 32;
+    public static final int HEAD_BYTES = 32;
 
     /// Writes of this size are mostly pieces of a stream, which begin anywhere.
     private static final int BULK_BYTES = 2048;
@@ -41,7 +41,7 @@ final class Shapes {
     private Shapes() {}
 
     /// `state.?` for `/data/state.XpkdpH`; empty if no part of the name looks random.
-    static Optional<String> ofTemporaryFile(String path) {
+    public static Optional<String> ofTemporaryFile(String path) {
         String name = path.substring(path.lastIndexOf('/') + 1);
         String masked =
                 MAYBE_RANDOM
@@ -52,7 +52,7 @@ final class Shapes {
     }
 
     /// `#-#.wal` for `/data/00a1-0007.wal`, and `seg#` for `seg12`.
-    static String ofPath(String path) {
+    public static String ofPath(String path) {
         StringBuilder shape = new StringBuilder();
         for (int at = path.lastIndexOf('/') + 1; at < path.length(); ) {
             int end = Math.max(at + 1, endOfWord(path, at));
@@ -79,12 +79,12 @@ final class Shapes {
     }
 
     /// The first words without digits.
-    static String ofLine(String line) {
+    public static String ofLine(String line) {
         return words(line, MOST_WORDS);
     }
 
     /// The first words of a text, or else the small ones of the first bytes, which mostly are tags; and the order of its size.
-    static String ofMessage(byte[] head, int size) {
+    public static String ofMessage(byte[] head, int size) {
         if (size >= BULK_BYTES) {
             return "bulk";
         }
@@ -101,7 +101,7 @@ final class Shapes {
     }
 
     /// The command with which a message begins, or else only the order of its size.
-    static String classOfMessage(byte[] head, int size) {
+    public static String classOfMessage(byte[] head, int size) {
         if (size >= BULK_BYTES) {
             return "bulk";
         }
@@ -111,7 +111,7 @@ final class Shapes {
                 : "<" + Math.max(SMALLEST_CLASS_BYTES, 2 * Integer.highestOneBit(size));
     }
 
-    static boolean isText(byte[] head) {
+    public static boolean isText(byte[] head) {
         boolean isText = true;
         for (int i = 0; i < Math.min(head.length, HEAD_BYTES); i++) {
             isText &= head[i] >= ' ' || head[i] == '\r' || head[i] == '\n';
