@@ -100,6 +100,12 @@ public final class Shapes {
         return shape.append(" <").append(2L * Integer.highestOneBit(size)).toString().strip();
     }
 
+    /// The [kind of a message][#ofMessage] without the order of its size.
+    public static String withoutSize(String kind) {
+        int size = kind.indexOf('<');
+        return size < 0 ? kind : kind.substring(0, size).strip();
+    }
+
     /// The command with which a message begins, or else only the order of its size.
     public static String classOfMessage(byte[] head, int size) {
         if (size >= BULK_BYTES) {

@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.world;
 
+import dev.ordeal.virtual.protocol.Shapes;
+import dev.ordeal.virtual.world.Message.Trouble;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -11,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A UDP port. A packet arrives whole or not at all: a cut link and a full buffer lose it, and no one is told.
+/// A UDP port. A packet arrives whole or not at all: a cut link, a full buffer and [a fault][MessageFaults] lose it, and no one is told.
 public final class Datagrams {
     private static final int LARGEST = 65_507;
     private static final int WAITING = 1_000;
@@ -27,6 +29,7 @@ public final class Datagrams {
     private final Scheduler scheduler;
     private final Machines machines;
     private final Traffic traffic;
+    private final MessageFaults faults;
 
     /// The bound sockets of all machines.
     private final List<Datagrams> all;
@@ -42,6 +45,10 @@ public final class Datagrams {
 
     private @Nullable InetSocketAddress peer;
     private final ArrayDeque<Packet> arrived = new ArrayDeque<>();
+
+    /// Of the next packet that it sends; null: that is not held.
+    private @Nullable Delay hold;
+
     private boolean unreachable;
     private boolean closed;
 
@@ -50,11 +57,13 @@ public final class Datagrams {
             Scheduler scheduler,
             Machines machines,
             Traffic traffic,
+            MessageFaults faults,
             List<Datagrams> all) {
         this.node = node;
         this.scheduler = scheduler;
         this.machines = machines;
         this.traffic = traffic;
+        this.faults = faults;
         this.all = all;
     }
 
@@ -94,6 +103,7 @@ public final class Datagrams {
         binding = machines.free(node.host, own, free -> !free.shared() && isTaken(free));
         all.add(this);
         machines.owns(node.host, local().getPort());
+        node.host.hasWatchedDatagrams |= node.isWatched;
     }
 
     private boolean isTaken(Binding wanted) {
@@ -122,6 +132,8 @@ public final class Datagrams {
     ///
     /// @param source one of the machine's addresses; `0.0.0.0` or `::` for the one that leads there
     public void send(byte[] bytes, InetAddress source, InetSocketAddress to) throws CodedException {
+        Delay held = hold;
+        hold = null;
         if (bytes.length > LARGEST) {
             throw new CodedException(ErrorCode.EMSGSIZE);
         }
@@ -139,19 +151,107 @@ public final class Datagrams {
             if (there == here && !hearsItself && to.getAddress().isMulticastAddress()) {
                 continue;
             }
-            Link link = machines.link(here, there);
+            new Transfer(bytes, from, there, to).begin(held);
+        }
+    }
+
+    /// One packet on its way to one machine.
+    private final class Transfer {
+        private final byte[] bytes;
+        private final InetSocketAddress from;
+        private final Host there;
+        private final InetSocketAddress to;
+        private final Link link;
+
+        Transfer(byte[] bytes, InetSocketAddress from, Host there, InetSocketAddress to) {
+            this.bytes = bytes;
+            this.from = from;
+            this.there = there;
+            this.to = to;
+            link = machines.link(node.host, there);
+        }
+
+        void begin(@Nullable Delay held) {
             link.uses++;
-            Message message = traffic.begin(here, from.getPort(), there, to.getPort());
-            if (message != null) {
-                message.add(bytes);
-                message.trouble = link.isCut() ? Message.Trouble.DROPPED : Message.Trouble.NONE;
+            if (link.isCut()) {
+                var unused = note(Trouble.DROPPED);
+                return;
             }
-            if (!link.isCut()) {
-                // Not the node's own timer: what was sent arrives even if the sender crashes.
-                scheduler.after(
-                        null, link.latency(), () -> deliver(bytes, from, there, to, message));
+            MessageFaults.Hit hit =
+                    held == null
+                            ? faults.hitOfDatagram(node.host, there, bytes)
+                            : new MessageFaults.Hit(MessageRule.Effect.DELAY, held);
+            if (hit == null) {
+                carry(note(Trouble.NONE));
+                return;
+            }
+            switch (hit.effect()) {
+                case DELAY -> carryAfter(hit.delay(), note(Trouble.LATE));
+                case LOSE -> note(Trouble.LOST);
+                case REPEAT -> {
+                    carry(note(Trouble.NONE));
+                    carryAfter(hit.delay(), note(Trouble.REPEATED));
+                }
             }
         }
+
+        private @Nullable Message note(Trouble trouble) {
+            Message message = traffic.begin(node.host, from.getPort(), there, to.getPort());
+            if (message != null) {
+                message.add(bytes);
+                message.trouble = trouble;
+            }
+            return message;
+        }
+
+        private void carry(@Nullable Message message) {
+            // Not the node's own timer: what was sent arrives even if the sender crashes.
+            scheduler.after(null, link.latency(), () -> deliver(bytes, from, there, to, message));
+        }
+
+        /// The latency is drawn now, so that a late packet changes the latencies of no others.
+        private void carryAfter(Delay delay, @Nullable Message message) {
+            long nanos = link.latency();
+            delay.then(() ->
+                    scheduler.after(null, nanos, () -> deliver(bytes, from, there, to, message)));
+        }
+    }
+
+    /// Holds back the next packet that it sends, until the result is ended.
+    Delay holdNext() {
+        hold = new Delay();
+        return hold;
+    }
+
+    /// The event of a packet that is about to be sent; null if it stays on the machine, or is for no program.
+    ///
+    /// @param head the first bytes of the packet
+    public @Nullable Event eventOfSending(InetSocketAddress to, byte[] head, int size) {
+        String verb = Event.SEND;
+        String receiver = "";
+        if (!isForMany(to)) {
+            Host there = machines.target(node.host, to);
+            if (there == null || there == node.host) {
+                return null;
+            }
+            if (!there.hasWatchedDatagrams) {
+                if (all.stream().noneMatch(each -> each.isOn(there))) {
+                    return null;
+                }
+                verb = Event.ANSWER;
+            }
+            receiver = there.name;
+        }
+        return new Event(
+                scheduler.nanos(),
+                node.name,
+                verb + " " + Shapes.ofMessage(head, size),
+                "",
+                "",
+                verb + " datagram " + Shapes.classOfMessage(head, size),
+                receiver,
+                false,
+                null);
     }
 
     private static boolean isForMany(InetSocketAddress to) {

@@ -105,8 +105,12 @@ public final class Endpoint {
     }
 
     private void send(Runnable arrives) {
+        send(arrives, null);
+    }
+
+    private void send(Runnable arrives, @Nullable Delay delay) {
         if (!muted) {
-            out.carry(peer().node, () -> arrive(arrives));
+            out.carry(peer().node, () -> arrive(arrives), delay);
         }
     }
 
@@ -364,8 +368,9 @@ public final class Endpoint {
     }
 
     /// @param message the one that this segment completes
-    void sendSegment(ByteBuffer bytes, @Nullable Message message) {
-        send(() -> peer().deliver(bytes, message));
+    /// @param delay null: it is not late
+    void sendSegment(ByteBuffer bytes, @Nullable Message message, @Nullable Delay delay) {
+        send(() -> peer().deliver(bytes, message), delay);
     }
 
     /// Ends the connection behind what was sent. Only a server may get a FIN, as from a client that has died: a client could take it for the

@@ -23,6 +23,7 @@ public final class Events {
     private boolean isRecording;
     private final Deque<Event> latestWrites = new ArrayDeque<>();
     private boolean keepsWrites;
+    private boolean includesDatagrams = true;
 
     Events(Scheduler scheduler) {
         this.scheduler = scheduler;
@@ -44,6 +45,15 @@ public final class Events {
 
     public List<Event> latestWrites() {
         return List.copyOf(latestWrites);
+    }
+
+    /// From now on, a datagram is no event. The triggers of older plans did not count them.
+    public void leaveOutDatagrams() {
+        includesDatagrams = false;
+    }
+
+    public boolean includeDatagrams() {
+        return includesDatagrams;
     }
 
     public boolean areWanted() {
@@ -93,8 +103,13 @@ public final class Events {
     /// Stops the program of a thread.
     ///
     /// @param connection on which the call sends; null: on none
-    public StoppedCall stop(Breakpoint at, Strand thread, @Nullable Endpoint connection) {
-        StoppedCall call = new StoppedCall(scheduler, thread, connection);
+    /// @param socket from which it sends a datagram; null: it sends none
+    public StoppedCall stop(
+            Breakpoint at,
+            Strand thread,
+            @Nullable Endpoint connection,
+            @Nullable Datagrams socket) {
+        StoppedCall call = new StoppedCall(scheduler, thread, connection, socket);
         at.hit(call);
         return call;
     }

@@ -36,6 +36,9 @@ public final class Host {
     /// Whether others also reach what listens at its loopback address: clients run on the engine's host, and so does a container in its network.
     public boolean exposesLoopback;
 
+    /// Whether a [watched][Node#isWatched] program has ever opened a UDP port here.
+    boolean hasWatchedDatagrams;
+
     private String hostname;
 
     /// Those that the user has chosen, or else one of each family. Those of IPv4 come first.

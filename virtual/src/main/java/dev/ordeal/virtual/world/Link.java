@@ -12,7 +12,11 @@ final class Link {
     private static final long PATIENCE = 924_000_000_000L;
     private static final long MAX_GAPS_NANOS = 10_000_000;
 
-    private record Held(Lane lane, Node to, Runnable arrival) {}
+    private record Held(Lane lane, Node to, Runnable arrival, @Nullable Delay delay) {
+        boolean isLate() {
+            return delay != null && !delay.isOver();
+        }
+    }
 
     private final Scheduler scheduler;
     final SplittableRandom random;
@@ -58,7 +62,7 @@ final class Link {
         while (!cut && !held.isEmpty()) {
             Held first = held.poll();
             first.lane.held--;
-            first.lane.deliver(first.to, first.arrival);
+            first.lane.deliver(first);
         }
     }
 
@@ -109,6 +113,9 @@ final class Link {
         /// What waits although the link is open; null: nothing has to.
         private @Nullable List<Held> withheld;
 
+        /// A late segment, and those that have reached the receiver's kernel before it and must wait for it.
+        private final ArrayDeque<Held> outOfOrder = new ArrayDeque<>(0);
+
         /// How long something may wait; 0: as long as usual.
         long patienceNanos;
 
@@ -135,7 +142,7 @@ final class Link {
         void withhold(boolean on) {
             List<Held> waiting = withheld == null ? List.of() : withheld;
             withheld = on ? new ArrayList<>() : null;
-            waiting.forEach(message -> carry(message.to, message.arrival));
+            waiting.forEach(message -> carry(message.to, message.arrival, message.delay));
         }
 
         void reset() {
@@ -160,16 +167,22 @@ final class Link {
         }
 
         void carry(Node to, Runnable arrival) {
+            carry(to, arrival, null);
+        }
+
+        /// @param delay until whose end neither this nor anything behind it arrives; null: there is none
+        void carry(Node to, Runnable arrival, @Nullable Delay delay) {
             uses++;
+            Held segment = new Held(this, to, arrival, delay);
             if (withheld != null) {
-                withheld.add(new Held(this, to, arrival));
+                withheld.add(segment);
                 return;
             }
             if (!cut) {
-                deliver(to, arrival);
+                deliver(segment);
                 return;
             }
-            Link.this.held.add(new Held(this, to, arrival));
+            Link.this.held.add(segment);
             if (held++ == 0) {
                 long since = scheduler.nanos();
                 heldSince = since;
@@ -184,14 +197,28 @@ final class Link {
             }
         }
 
-        private void deliver(Node to, Runnable arrival) {
+        private void deliver(Held segment) {
             long now = scheduler.nanos();
             long due = now + latency();
             lastArrival =
                     Math.max(lastArrival, due) <= notBefore
                             ? notBefore
                             : Math.max(lastArrival + 1, due);
-            scheduler.reaches(to, lastArrival - now, arrival);
+            scheduler.reaches(segment.to, lastArrival - now, () -> receive(segment));
+        }
+
+        private void receive(Held segment) {
+            outOfOrder.add(segment);
+            if (segment.delay != null) {
+                segment.delay.then(() -> scheduler.reaches(segment.to, 0, this::passOnInOrder));
+            }
+            passOnInOrder();
+        }
+
+        private void passOnInOrder() {
+            while (!outOfOrder.isEmpty() && !outOfOrder.element().isLate()) {
+                outOfOrder.remove().arrival.run();
+            }
         }
 
         /// Forgets what waits: the connection is broken.

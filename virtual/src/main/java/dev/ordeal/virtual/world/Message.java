@@ -21,6 +21,12 @@ final class Message {
         HELD,
         /// A cut stopped a packet, or an attempt to connect.
         DROPPED,
+        /// A fault delayed it on its way.
+        LATE,
+        /// A fault dropped a packet.
+        LOST,
+        /// A fault delivered a packet once more. This is the copy.
+        REPEATED,
         /// Only a part of it arrived before its connection ended.
         TRUNCATED,
 

@@ -33,13 +33,15 @@ public final class Network {
     private boolean cutsReset;
     public final Traffic traffic;
     public final TcpFaults faults;
+    public final MessageFaults messageFaults;
     public final Attachments attachments = new Attachments();
 
     Network(Scheduler scheduler, long seed, Instant start) {
         this.scheduler = scheduler;
         this.machines = new Machines(scheduler, seed, start);
         this.resets = new Resets(scheduler, ~seed);
-        this.faults = new TcpFaults(scheduler, machines, connections);
+        this.messageFaults = new MessageFaults(scheduler);
+        this.faults = new TcpFaults(scheduler, machines, connections, messageFaults);
         this.traffic = new Traffic(scheduler);
     }
 
@@ -302,7 +304,7 @@ public final class Network {
 
     /// A socket for packets, which is not bound yet.
     public Datagrams datagrams(Node node) {
-        return new Datagrams(node, scheduler, machines, traffic, datagrams);
+        return new Datagrams(node, scheduler, machines, traffic, messageFaults, datagrams);
     }
 
     /// A process is gone: its ports are free, and its kernel closes its connections, as if the process had done it.

@@ -7,9 +7,16 @@ public final class StoppedCall {
     private final Scheduler scheduler;
     private final Strand thread;
     private final @Nullable Endpoint connection;
+    private final @Nullable Datagrams socket;
+    private @Nullable Delay heldDatagram;
     private boolean fails;
 
-    StoppedCall(Scheduler scheduler, Strand thread, @Nullable Endpoint connection) {
+    StoppedCall(
+            Scheduler scheduler,
+            Strand thread,
+            @Nullable Endpoint connection,
+            @Nullable Datagrams socket) {
+        this.socket = socket;
         this.scheduler = scheduler;
         this.thread = thread;
         this.connection = connection;
@@ -39,6 +46,10 @@ public final class StoppedCall {
     public void holdMessage(boolean on) {
         if (connection != null) {
             connection.withhold(on);
+        } else if (socket != null && on) {
+            heldDatagram = socket.holdNext();
+        } else if (heldDatagram != null) {
+            heldDatagram.end();
         }
     }
 

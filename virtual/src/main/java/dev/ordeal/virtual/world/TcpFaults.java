@@ -56,10 +56,16 @@ public final class TcpFaults {
     private final Scheduler scheduler;
     private final Machines machines;
     private final Set<Endpoint> connections;
+    private final MessageFaults messageFaults;
     private final List<Rule> rules = new ArrayList<>();
     private List<Host> unpowered = List.of();
 
-    TcpFaults(Scheduler scheduler, Machines machines, Set<Endpoint> connections) {
+    TcpFaults(
+            Scheduler scheduler,
+            Machines machines,
+            Set<Endpoint> connections,
+            MessageFaults messageFaults) {
+        this.messageFaults = messageFaults;
         this.scheduler = scheduler;
         this.machines = machines;
         this.connections = connections;
@@ -116,6 +122,15 @@ public final class TcpFaults {
         if (small != null && isShort) {
             small.hits++;
         }
+        // What a cut holds is not on its way yet.
+        Delay delay =
+                sender.out.delays()
+                        ? null
+                        : messageFaults.delayOfWrite(
+                                sender.node.host, sender.peer().node.host, bytes);
+        if (delay != null) {
+            mark(message, Message.Trouble.LATE);
+        }
         if (sender.isHalfOpen) {
             mark(message, Message.Trouble.FORGOTTEN);
         }
@@ -124,14 +139,15 @@ public final class TcpFaults {
         if (breaking != null && canBreak && random.nextDouble() < breaking.between(0.05, 0.25)) {
             breaking.hits++;
             mark(message, Message.Trouble.TRUNCATED);
-            sender.sendSegment(ByteBuffer.wrap(bytes, 0, random.nextInt(1, bytes.length)), null);
+            sender.sendSegment(
+                    ByteBuffer.wrap(bytes, 0, random.nextInt(1, bytes.length)), null, delay);
             sender.out.leaveGap(SEGMENT_GAP_NANOS);
             sender.breakOff(random.nextBoolean());
         } else if (splitting != null && random.nextDouble() < splitting.between(0.3, 1)) {
             splitting.hits++;
-            splitOrJoin(sender, bytes, message, random);
+            splitOrJoin(sender, bytes, message, delay, random);
         } else {
-            sender.sendSegment(ByteBuffer.wrap(bytes), message);
+            sender.sendSegment(ByteBuffer.wrap(bytes), message, delay);
         }
     }
 
@@ -143,19 +159,23 @@ public final class TcpFaults {
 
     /// A write that is not split waits, so that it arrives together with the next ones.
     private static void splitOrJoin(
-            Endpoint sender, byte[] bytes, @Nullable Message message, SplittableRandom random) {
+            Endpoint sender,
+            byte[] bytes,
+            @Nullable Message message,
+            @Nullable Delay delay,
+            SplittableRandom random) {
         int splits = random.nextInt(Math.min(MAX_SPLITS + 1, bytes.length));
         int start = 0;
         if (splits == 0) {
             sender.out.leaveGap(random.nextLong(MAX_JOIN_NANOS));
         } else {
             for (int end : random.ints(splits, 1, bytes.length).sorted().distinct().toArray()) {
-                sender.sendSegment(ByteBuffer.wrap(bytes, start, end - start), null);
+                sender.sendSegment(ByteBuffer.wrap(bytes, start, end - start), null, delay);
                 sender.out.leaveGap(SEGMENT_GAP_NANOS);
                 start = end;
             }
         }
-        sender.sendSegment(ByteBuffer.wrap(bytes, start, bytes.length - start), message);
+        sender.sendSegment(ByteBuffer.wrap(bytes, start, bytes.length - start), message, delay);
     }
 
     // Half-open connections

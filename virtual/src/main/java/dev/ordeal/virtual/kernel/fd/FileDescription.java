@@ -7,7 +7,9 @@ import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.Memory.Iovec;
+import dev.ordeal.virtual.world.Datagrams;
 import dev.ordeal.virtual.world.Endpoint;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,6 +34,18 @@ public abstract class FileDescription {
 
     /// The TCP connection behind it; null if there is none.
     public @Nullable Endpoint endpoint() {
+        return null;
+    }
+
+    /// The UDP port behind it; null if there is none.
+    public @Nullable Datagrams datagrams() {
+        return null;
+    }
+
+    /// Where a datagram goes that is sent with this `struct sockaddr`; null if it goes nowhere.
+    ///
+    /// @param name 0: the call names no address
+    public @Nullable InetSocketAddress destination(Memory memory, long name) {
         return null;
     }
 

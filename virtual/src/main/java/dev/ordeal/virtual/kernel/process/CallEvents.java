@@ -11,10 +11,13 @@ import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.Memory.Iovec;
 import dev.ordeal.virtual.protocol.Access;
 import dev.ordeal.virtual.protocol.Shapes;
+import dev.ordeal.virtual.world.Datagrams;
 import dev.ordeal.virtual.world.Endpoint;
 import dev.ordeal.virtual.world.Event;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,15 +45,16 @@ final class CallEvents {
         long second = thread.arguments[1];
         long third = thread.arguments[2];
         return switch (thread.call) {
-            case WRITE, SENDTO -> ofWrite(thread, () -> Iovec.single(second, third));
-            case WRITEV -> ofWrite(thread, () -> memory.iovecs(second, (int) third));
-            case SENDMSG ->
+            case WRITE -> ofWrite(thread, () -> Iovec.single(second, third), () -> 0);
+            case SENDTO ->
                     ofWrite(
                             thread,
-                            () ->
-                                    memory.iovecs(
-                                            memory.i64(second + Msghdr.MSG_IOV),
-                                            memory.i32(second + Msghdr.MSG_IOVLEN)));
+                            () -> Iovec.single(second, third),
+                            () -> (int) thread.arguments[5] == 0 ? 0 : thread.arguments[4]);
+            case WRITEV -> ofWrite(thread, () -> memory.iovecs(second, (int) third), () -> 0);
+            case SENDMSG -> ofMsghdr(thread, second);
+            // A batch of datagrams is the event of its first one.
+            case SENDMMSG -> (int) third > 0 && isUdp(thread) ? ofMsghdr(thread, second) : null;
             case PWRITE64, PWRITEV, PWRITEV2 -> ofOpenFile("write", thread);
             case FSYNC, FDATASYNC -> ofOpenFile("fsync", thread);
             case FTRUNCATE, FALLOCATE -> ofOpenFile("truncate", thread);
@@ -67,7 +71,26 @@ final class CallEvents {
         };
     }
 
-    private static @Nullable Event ofWrite(LinuxThread thread, Supplier<List<Iovec>> buffers) {
+    private static boolean isUdp(LinuxThread thread) {
+        int fd = (int) thread.arguments[0];
+        FileDescription description = thread.process.fds.get(fd);
+        return description != null && description.datagrams() != null;
+    }
+
+    private static @Nullable Event ofMsghdr(LinuxThread thread, long header) {
+        Memory memory = thread.memory();
+        return ofWrite(
+                thread,
+                () ->
+                        memory.iovecs(
+                                memory.i64(header + Msghdr.MSG_IOV),
+                                memory.i32(header + Msghdr.MSG_IOVLEN)),
+                () -> memory.i32(header + Msghdr.MSG_NAMELEN) == 0 ? 0 : memory.i64(header));
+    }
+
+    /// @param name the place of the receiver's address in the program's memory; 0: the call names none
+    private static @Nullable Event ofWrite(
+            LinuxThread thread, Supplier<List<Iovec>> buffers, LongSupplier name) {
         int fd = (int) thread.arguments[0];
         FileDescription description = thread.process.fds.get(fd);
         if (description == null) {
@@ -81,6 +104,15 @@ final class CallEvents {
             return words.isEmpty()
                     ? null
                     : new Event(program.nanos(), program.name, Event.LOG + " " + words, line);
+        }
+        Datagrams socket = description.datagrams();
+        if (socket != null && program.events().includeDatagrams()) {
+            InetSocketAddress to = description.destination(thread.memory(), name.getAsLong());
+            List<Iovec> packet = buffers.get();
+            return to == null
+                    ? null
+                    : socket.eventOfSending(
+                            to, head(thread, packet, Shapes.HEAD_BYTES), Memory.size(packet));
         }
         Endpoint connection = description.endpoint();
         if (connection == null) {

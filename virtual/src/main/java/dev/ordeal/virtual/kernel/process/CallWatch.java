@@ -38,7 +38,7 @@ final class CallWatch {
         Events events = program.events();
         stopped = null;
         if (passed != null) {
-            var unused = events.stop(passed, thread, null);
+            var unused = events.stop(passed, thread, null, null);
             passed = null;
             return true;
         }
@@ -51,7 +51,11 @@ final class CallWatch {
         }
         int fd = (int) thread.arguments[0];
         FileDescription description = thread.process.fds.get(fd);
-        stopped = events.stop(reached, thread, description == null ? null : description.endpoint());
+        stopped =
+                description == null
+                        ? events.stop(reached, thread, null, null)
+                        : events.stop(
+                                reached, thread, description.endpoint(), description.datagrams());
         return true;
     }
 

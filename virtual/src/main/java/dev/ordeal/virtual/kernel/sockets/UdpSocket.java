@@ -225,6 +225,16 @@ final class UdpSocket extends Socket {
     // Sending
 
     @Override
+    public Datagrams datagrams() {
+        return packets;
+    }
+
+    @Override
+    public @Nullable InetSocketAddress destination(Memory memory, long name) {
+        return name == 0 ? packets.peer() : Sockaddr.internet(memory, name);
+    }
+
+    @Override
     public Result write(Memory memory, List<Iovec> from) {
         return writeBytes(memory.gather(from));
     }
