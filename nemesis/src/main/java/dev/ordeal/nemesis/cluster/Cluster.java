@@ -136,6 +136,11 @@ public interface Cluster extends AutoCloseable {
     /// [#heal(Injection)], unless another injection affects the same nodes). A probe without a result counts as unexpected.
     CompletableFuture<ProbeResult> probe(Injection injection, boolean expectEffect);
 
+    /// Whether the [#probe] of an injection counts the requests or messages that it has hit, so that only its end shows its effect.
+    default boolean countsHits(Injection injection) {
+        return injection instanceof Injection.AtOutside;
+    }
+
     /// The counters of the nodes' own [traffic][NodeHost#traffic], for the links on which the cluster can see it. In
     /// simulated time the result is complete at once.
     default CompletableFuture<Map<Link, Long>> traffic() {

@@ -55,6 +55,8 @@ public record DesiredState(
                         case Injection.FilesDamaged damaged ->
                                 desired.killed.addAll(damaged.nodes());
                         case Injection.Impaired impaired -> false;
+                        case Injection.Late late -> false;
+                        case Injection.LateMessages late -> false;
                         case Injection.AtCall call ->
                                 call.fault() == CallFault.FAIL
                                         && desired.unwritable.add(call.node());

@@ -53,6 +53,9 @@ final class FaultsInForce {
     /// A new server must catch up first. A node that is no longer leader may never answer.
     private static final Duration CHANGE_WAIT = Duration.ofSeconds(5);
 
+    private static final ProbeResult NO_SINGLE_MESSAGES =
+            new ProbeResult(false, "this cluster cannot make single messages late");
+
     private final ClusterSpec spec;
     private final Cluster cluster;
     private final NodeHost host;
@@ -146,6 +149,9 @@ final class FaultsInForce {
 
     private CompletableFuture<Void> inject(Injection injection) {
         boolean isNew = injections.add(injection);
+        if (isNew && hitsSingleMessages(injection)) {
+            return workers.change(() -> host.messages().orElseThrow().strike(injection));
+        }
         return switch (injection) {
             case Injection.PowerLoss(var victims) when isNew ->
                     diskFaults.losePower(victims, cluster.isExact()).thenCompose(dead -> change());
@@ -192,6 +198,10 @@ final class FaultsInForce {
         };
     }
 
+    boolean hitsSingleMessages(Injection injection) {
+        return host.messages().filter(messages -> messages.handles(injection)).isPresent();
+    }
+
     /// Silences the machines that have no power, and ends the nodes that are losing it now.
     private CompletableFuture<Void> changePower(Set<NodeId> losing) {
         SortedSet<NodeId> silent = DesiredState.of(injections).silent();
@@ -225,6 +235,9 @@ final class FaultsInForce {
         }
         injections.remove(injection);
         flapping.remove(injection);
+        if (hitsSingleMessages(injection)) {
+            return workers.change(() -> host.messages().orElseThrow().heal(injection));
+        }
         return switch (injection) {
             case Injection.DiskFailed failed ->
                     recovering(diskFaults.heal(failed, injections).thenCompose(works -> change()));
@@ -343,6 +356,10 @@ final class FaultsInForce {
             return CompletableFuture.completedFuture(
                     new ProbeResult(false, "the one-shot service had completed before"));
         }
+        if (hitsSingleMessages(injection)) {
+            return CompletableFuture.completedFuture(
+                    host.messages().orElseThrow().probe(injection, expectEffect));
+        }
         if (expectEffect && injection instanceof Injection.Stopped stop) {
             return stops.outcome(stop);
         }
@@ -381,6 +398,9 @@ final class FaultsInForce {
                     impaired.impairment() == Impairment.DUPLICATE
                             ? repeats.probe(expectEffect)
                             : workers.ask(() -> prober.atImpaired(impaired, trouble, expectEffect));
+            case Injection.Late late -> CompletableFuture.completedFuture(NO_SINGLE_MESSAGES);
+            case Injection.LateMessages late ->
+                    CompletableFuture.completedFuture(NO_SINGLE_MESSAGES);
             case Injection.DiskFailed failed -> {
                 Set<NodeId> failing = DiskFaults.failing(injections, failed.failure());
                 yield workers.ask(() -> diskFaults.probe(failed, prober, expectEffect, failing));

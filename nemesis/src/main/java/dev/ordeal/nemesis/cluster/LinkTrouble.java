@@ -73,7 +73,8 @@ public record LinkTrouble(
         return new LinkTrouble(late, lost, reordered, carried, repeated, reset);
     }
 
-    static long lateNanos(Injection.Impaired slow) {
+    /// The delay that an injection of this strength adds.
+    public static long lateNanos(Injection.Impaired slow) {
         return (long) between(MIN_SLOW_NANOS, Injection.Impaired.MAX_NANOS, slow.strength());
     }
 

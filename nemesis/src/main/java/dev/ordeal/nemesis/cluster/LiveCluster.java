@@ -643,6 +643,11 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
+    public boolean countsHits(Injection injection) {
+        return faults.hitsSingleMessages(injection) || Cluster.super.countsHits(injection);
+    }
+
+    @Override
     public CompletableFuture<Map<Link, Long>> traffic() {
         // In a simulated network, another thread would change the schedule that stored plans
         // repeat.

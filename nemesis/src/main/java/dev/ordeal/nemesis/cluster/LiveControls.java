@@ -18,6 +18,8 @@ import java.util.Optional;
 /// Which controls a live cluster offers. They depend on the tested system and on what runs the nodes.
 record LiveControls(TestedSystem system, NodeHost host) {
     private static final String OR_SIMULATE = ", or simulate the cluster with --cluster sim";
+    private static final String OR_REPEAT_DATAGRAMS =
+            ". To repeat the datagrams between them, write  tolerates: {\"network:duplicate\": true}";
 
     /// Why a control is missing, and what to do instead; empty if it is there.
     Optional<String> whyMissing(Control control) {
@@ -34,8 +36,13 @@ record LiveControls(TestedSystem system, NodeHost host) {
                     flap(
                             "this cluster cannot reset connections in the middle of a request",
                             "virtual");
+            case DELAY_MESSAGES ->
+                    Optional.of(
+                            "only a simulated network can make single messages late, so use network:slow, or --cluster virtual");
             case REPEAT ->
-                    lacking(RepeatedRequests.class, "promise to deduplicate repeated requests");
+                    lacking(RepeatedRequests.class, "promise to deduplicate repeated requests")
+                            .map(why ->
+                                    host.messages().isPresent() ? why + OR_REPEAT_DATAGRAMS : why);
             case POWER, FILL_DISK, SLOW_DISK ->
                     host.whyNoDisks().map(why -> why + ", so use kill" + OR_SIMULATE);
             case FAIL_SYNC ->

@@ -72,7 +72,7 @@ public interface NodeHost extends Shells, AutoCloseable {
     void cut(Set<Link> links);
 
     /// How it can impair links, other than by cutting them: [Control#DELAY], [Control#LOSE], [Control#REORDER], [Control#THROTTLE],
-    /// [Control#RESET].
+    /// [Control#RESET], [Control#DELAY_MESSAGES], and [Control#REPEAT] for datagrams.
     default Set<Control> impairments() {
         return Set.of();
     }
@@ -96,6 +96,11 @@ public interface NodeHost extends Shells, AutoCloseable {
 
     /// Empty unless it simulates the network.
     default Optional<TcpControl> tcp() {
+        return Optional.empty();
+    }
+
+    /// Empty unless it simulates the network.
+    default Optional<MessageControl> messages() {
         return Optional.empty();
     }
 

@@ -46,6 +46,11 @@ record Choice(
         return group.stream().flatMap(one -> others.stream().flatMap(it -> both(one, it))).toList();
     }
 
+    /// Both directions of every link of the nodes that it may hit.
+    List<Link> aroundEach() {
+        return nodes.stream().flatMap(node -> around(List.of(node)).stream()).toList();
+    }
+
     static Stream<Link> both(NodeId one, NodeId other) {
         return Stream.of(new Link(one, other), new Link(other, one));
     }

@@ -44,5 +44,7 @@ public enum Control {
     /// Makes a wall clock jump back, or by minutes.
     WALL_CLOCK,
     /// Damages the data files of a node that is down, and restores them.
-    DAMAGE_FILES
+    DAMAGE_FILES,
+    /// Delays single messages between nodes, while those on other connections pass.
+    DELAY_MESSAGES
 }

@@ -43,6 +43,7 @@ public final class Faults {
                         oneOrLeader.stream().map(Pause::new),
                         Stream.of(Target.values()).map(Power::new),
                         Stream.of(Impairment.values()).map(Network::new),
+                        Stream.of(new LateDelivery()),
                         Stream.of(DiskFailure.values()).map(Disk::new),
                         errors.stream().map(error -> new Clock(error, Target.ONE)),
                         errors.stream().map(error -> new Clock(error, Target.LEADER)),

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.outside.OutsideFailure;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -61,17 +62,23 @@ public sealed interface Injection {
     /// The nodes that it affects, directly or by their links.
     default SortedSet<NodeId> touched() {
         SortedSet<NodeId> touched = new TreeSet<>(nodes());
-        Set<Link> links =
-                switch (this) {
-                    case Cut cut -> cut.links();
-                    case Impaired impaired -> impaired.links();
-                    default -> Set.of();
-                };
-        for (Link link : links) {
+        for (Link link : this instanceof Cut cut ? cut.links() : impairedLinks()) {
             touched.add(link.from());
             touched.add(link.to());
         }
         return touched;
+    }
+
+    /// The links that it affects without cutting them.
+    @Internal
+    default SortedSet<Link> impairedLinks() {
+        return switch (this) {
+            case Impaired impaired -> impaired.links();
+            case Late late -> late.links();
+            case LateMessages(var messages) ->
+                    new TreeSet<>(messages.stream().map(LateMessage::link).toList());
+            default -> Collections.emptySortedSet();
+        };
     }
 
     /// Whether it hits this node, or only links of this node.
@@ -136,6 +143,55 @@ public sealed interface Injection {
             }
             return new TreeSet<>(
                     links.isEmpty() ? NodeId.first(1) : links.stream().map(Link::to).toList());
+        }
+    }
+
+    /// A share of the messages on these links is late. Those that are still late when it is lifted arrive then.
+    ///
+    /// @param messageKind the only kind that counts, as in the event `send KIND`, with or without its size; empty: all do
+    /// @param minNanos delays are log-uniform from this to `maxNanos`
+    /// @param seed chooses the messages and their delays, apart from all other randomness of the run
+    @Internal
+    record Late(
+            SortedSet<Link> links,
+            String messageKind,
+            int percent,
+            long minNanos,
+            long maxNanos,
+            long seed)
+            implements Injection {
+        public Late {
+            links = copyOf(links);
+            if (percent < 1 || percent > 100) {
+                throw new IllegalArgumentException("percent must be 1 to 100, not " + percent);
+            }
+            LateMessage.requireDelay(minNanos);
+            LateMessage.requireDelay(maxNanos);
+            if (minNanos > maxNanos) {
+                throw new IllegalArgumentException(
+                        "minNanos %s is greater than maxNanos %s".formatted(minNanos, maxNanos));
+            }
+        }
+
+        @Override
+        public SortedSet<NodeId> nodes() {
+            return Collections.emptySortedSet();
+        }
+    }
+
+    /// Only these messages are late. Shrinking makes it from [Late].
+    @Internal
+    record LateMessages(List<LateMessage> messages) implements Injection {
+        public LateMessages {
+            messages = List.copyOf(messages);
+            if (messages.isEmpty()) {
+                throw new IllegalArgumentException("an injection without messages");
+            }
+        }
+
+        @Override
+        public SortedSet<NodeId> nodes() {
+            return Collections.emptySortedSet();
         }
     }
 

@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 /// Impairs the network without cutting it: messages are late, lost, reordered or repeated, links are narrow, or connections
 /// break.
 public record Network(Impairment impairment) implements OwnFault {
+    static final Lasting LASTING = new Lasting(600, 2_500);
+
     @Override
     public Traits traits() {
         Control control =
@@ -25,7 +27,7 @@ public record Network(Impairment impairment) implements OwnFault {
                     case FLAPPING -> Control.CUT;
                     case RESET -> Control.RESET;
                 };
-        return new Traits("network", impairment, new Lasting(600, 2_500), Set.of(control))
+        return new Traits("network", impairment, LASTING, Set.of(control))
                 .inBackground(true)
                 .drawn(impairment != Impairment.THROTTLED && impairment != Impairment.RESET);
     }
@@ -36,10 +38,7 @@ public record Network(Impairment impairment) implements OwnFault {
         List<NodeId> shuffled = choice.shuffled();
         List<Link> links =
                 switch (impairment) {
-                    case SLOW, LOSSY, DUPLICATE, REORDER, THROTTLED ->
-                            all.stream()
-                                    .flatMap(it -> choice.around(List.of(it)).stream())
-                                    .toList();
+                    case SLOW, LOSSY, DUPLICATE, REORDER, THROTTLED -> choice.aroundEach();
                     case RESET -> all.stream().flatMap(node -> into(node, choice)).toList();
                     case SLOW_LINK ->
                             all.size() == 1

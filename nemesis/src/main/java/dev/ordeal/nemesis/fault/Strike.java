@@ -24,7 +24,7 @@ public record Strike(
         @Nullable Moment moment,
         @Nullable Trigger trigger,
         @Nullable Primary primary) {
-    private static final long DAY_NANOS = 86_400_000_000_000L;
+    static final long DAY_NANOS = 86_400_000_000_000L;
 
     public Strike {
         if (id < 0

@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Assertions;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
+import dev.ordeal.nemesis.cluster.MessageControl;
 import dev.ordeal.nemesis.cluster.NodeDisks;
 import dev.ordeal.nemesis.cluster.PublishedHost;
 import dev.ordeal.nemesis.cluster.TcpControl;
@@ -25,6 +26,7 @@ import dev.ordeal.virtual.world.Traffic;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,6 +58,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
     private Map<Link, Long> late = Map.of();
     private Map<NodeId, Double> reset = Map.of();
     private final TcpControl tcp = new VirtualTcp(this);
+    private final VirtualMessages messages;
     private boolean closed;
 
     /// The programs whose end has not yet woken [#awaitNews].
@@ -64,6 +67,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
     VirtualHost(ClusterSpec spec, LinuxCluster.Addresses addresses) {
         super(spec);
         this.addresses = addresses;
+        this.messages = new VirtualMessages(spec);
         for (TestedSystem version : spec.systems()) {
             if (version instanceof FromImages system && ProgramWithStreams.isNeeded()) {
                 ContainerNetwork.fixAddresses(system, simulation().world.net);
@@ -206,8 +210,23 @@ abstract class VirtualHost extends PublishedHost<Program> {
     }
 
     @Override
+    public Optional<MessageControl> messages() {
+        return Optional.of(messages);
+    }
+
+    @Override
     public Set<Control> impairments() {
-        return Set.of(Control.DELAY, Control.RESET);
+        Set<Control> controls =
+                EnumSet.of(
+                        Control.DELAY,
+                        Control.RESET,
+                        Control.DELAY_MESSAGES,
+                        Control.LOSE,
+                        Control.REORDER);
+        if (messages.repeatsDatagrams()) {
+            controls.add(Control.REPEAT);
+        }
+        return controls;
     }
 
     @Override

@@ -356,6 +356,8 @@ public final class SimulatedCluster implements Cluster {
                     case THROTTLE -> "simulated messages have no size, so use network:slow";
                     case RESET ->
                             "simulated messages need no connection, so use network:duplicate, or --cluster virtual";
+                    case DELAY_MESSAGES ->
+                            "this simulator has no connections whose order it could keep, so use network:reorder, or --cluster virtual";
                     case TCP -> "simulated messages need no connection, so use --cluster virtual";
                     case FAIL_SYNC ->
                             "a simulated fsync never fails, so use disk:full, or --cluster process";
@@ -559,6 +561,9 @@ public final class SimulatedCluster implements Cluster {
             case Injection.Stopped(var victims) -> probeProcesses(victims, desired);
             case Injection.Silenced(var victims) -> probeProcesses(victims, desired);
             case Injection.AtConnections tcp ->
+                    asked(() -> new ProbeResult(false, "no connections"));
+            case Injection.Late late -> asked(() -> new ProbeResult(false, "no connections"));
+            case Injection.LateMessages late ->
                     asked(() -> new ProbeResult(false, "no connections"));
             case Injection.Killed(var victims) -> probeProcesses(victims, desired);
             case Injection.Paused(var victims) -> probeProcesses(victims, desired);

@@ -49,7 +49,7 @@ final class FaultTest {
 
     @Test
     void everyFaultIsReadAsItIsWritten() {
-        assertThat(Faults.all()).hasSize(62).doesNotHaveDuplicates();
+        assertThat(Faults.all()).hasSize(63).doesNotHaveDuplicates();
         for (Fault fault : Faults.all()) {
             assertThat(Faults.parse(fault.text())).isEqualTo(List.of(fault));
         }
@@ -105,7 +105,7 @@ final class FaultTest {
                                 + "\"; choose from partition (one, leader, halves, majority-ring, one-way),"
                                 + " kill (one, leader, minority, all), pause (one, leader),"
                                 + " power (one, leader, minority, all, silent),"
-                                + " network (slow, lossy, duplicate, reorder, slow-link, flapping, throttled, reset),"
+                                + " network (slow, lossy, duplicate, reorder, slow-link, flapping, throttled, reset, late),"
                                 + " disk (slow, full, flip, fail),"
                                 + " clock (fast, slow, jump, freeze, back, far-ahead, far-back, leader-fast, leader-slow, leader-jump, leader-freeze, leader-back, leader-far-ahead, leader-far-back),"
                                 + " membership (remove-one, remove-leader, transfer, several),"

@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Impairment;
 import dev.ordeal.nemesis.fault.Kill;
+import dev.ordeal.nemesis.fault.LateDelivery;
 import dev.ordeal.nemesis.fault.Network;
 import dev.ordeal.nemesis.fault.OutsideFault;
 import dev.ordeal.nemesis.fault.Partition;
@@ -181,8 +182,11 @@ public final class Tolerance {
                     };
             case Stop stop -> List.of(new Kill(stop.target()));
             case Swizzle swizzle -> List.of(partition, pause);
-            case Network network when network.impairment() == Impairment.FLAPPING ->
+            case Network network
+                    when network.impairment() == Impairment.FLAPPING
+                            || network.impairment() == Impairment.LOSSY ->
                     List.of(partition);
+            case LateDelivery late -> List.of(partition);
             case CallFault call ->
                     switch (call) {
                         case STARVE -> List.of(pause);

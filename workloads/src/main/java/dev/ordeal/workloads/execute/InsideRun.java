@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.jvm.IdlePolling;
 import dev.ordeal.nemesis.jvm.NodeVisit;
 import dev.ordeal.nemesis.system.DescriptionFiles;
+import dev.ordeal.virtual.agent.Simulation;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Progress;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 
 /// The program that carries out a run in virtual time. It is a process of the same simulation as its nodes, so that clients, faults and
@@ -77,7 +79,9 @@ final class InsideRun {
     }
 
     private static void carryOut(Scenario scenario) throws IOException {
-
+        if (scenario.rules().predates(9)) {
+            Objects.requireNonNull(Simulation.here()).world.events.leaveOutDatagrams();
+        }
         EventLoop loop = new EventLoop();
         ClusterSpec spec = LiveClusters.spec(scenario, FOLDER.resolve(NODES));
         try (LiveCluster nodes = LiveClusters.create(scenario.spec().cluster(), spec, loop);

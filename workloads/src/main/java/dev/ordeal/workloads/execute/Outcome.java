@@ -7,6 +7,7 @@ import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.nemesis.fault.LateMessage;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.virtual.world.Event;
 import dev.ordeal.virtual.world.ProgramTimers;
@@ -40,6 +41,7 @@ public record Outcome(
     /// @param usedFiles the paths that the programs started or read
     /// @param notes for the user, on what could not be observed
     /// @param errorWarnings as [dev.ordeal.results.report.ErrorWarnings#byStatus] gives them
+    /// @param lateMessages those that each [Injection.Late] has hit, by its seed
     public record Trace(
             List<Event> events,
             List<ProgramTimers.Count> timers,
@@ -47,7 +49,8 @@ public record Outcome(
             Map<String, Boolean> expected,
             List<String> usedFiles,
             List<String> notes,
-            Map<String, String> errorWarnings) {
+            Map<String, String> errorWarnings,
+            Map<Long, List<LateMessage>> lateMessages) {
         static final Trace NONE =
                 new Trace(
                         List.of(),
@@ -56,6 +59,7 @@ public record Outcome(
                         Map.of(),
                         List.of(),
                         List.of(),
+                        Map.of(),
                         Map.of());
     }
 

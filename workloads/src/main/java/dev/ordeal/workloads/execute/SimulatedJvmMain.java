@@ -109,6 +109,8 @@ final class SimulatedJvmMain {
                         simulation.world.events.recorded(),
                         InsideRun.FOLDER.resolve(EventFile.NAME));
                 TimerFile.write(simulation.world.events.timers.counts(), InsideRun.FOLDER);
+                LateMessageFile.write(
+                        simulation.world.net.messageFaults.drawnDelays(), InsideRun.FOLDER);
                 SyscallFile.write(simulation.world.events.syscalls.counts(), InsideRun.FOLDER);
             }
             answers.printf(

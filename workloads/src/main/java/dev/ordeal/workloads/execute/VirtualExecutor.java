@@ -175,7 +175,8 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                                 directory.expected(),
                                 RunInputs.takeUsedFiles(directory),
                                 EncryptedLinks.notes(directory),
-                                ErrorWarnings.of(directory, history).byStatus())
+                                ErrorWarnings.of(directory, history).byStatus(),
+                                LateMessageFile.read(directory.path()))
                         : Outcome.Trace.NONE;
         return new Outcome(
                 record, judgement, strikes, Coverage.of(history), history.endNanos(), trace, cut);

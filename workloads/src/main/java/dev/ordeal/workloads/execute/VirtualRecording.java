@@ -154,6 +154,7 @@ final class VirtualRecording {
                             Map.of(),
                             List.of(),
                             List.of(),
+                            Map.of(),
                             Map.of());
         }
         jvm.release();

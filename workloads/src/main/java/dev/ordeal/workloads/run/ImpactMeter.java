@@ -72,9 +72,9 @@ final class ImpactMeter {
         return switch (injection) {
             case Injection.Cut cut -> cut.links();
             case Injection.Impaired(var impairment, int strength, var links)
-                    when impairment != Impairment.RESET && impairment != Impairment.DUPLICATE ->
-                    links;
-            default -> Set.of();
+                    when impairment == Impairment.RESET || impairment == Impairment.DUPLICATE ->
+                    Set.of();
+            default -> injection.impairedLinks();
         };
     }
 

@@ -309,8 +309,7 @@ final class Recorder {
     void struck(Strike strike, Injection injection) {
         wasDisturbed = true;
         var cut = directions(injection instanceof Injection.Cut it ? it.links() : Set.of());
-        var impaired =
-                directions(injection instanceof Injection.Impaired it ? it.links() : Set.of());
+        var impaired = directions(injection.impairedLinks());
         List<String> nodes = names(injection.nodes());
         nemesis(new FaultInjected(now(), fault(strike), nodes, cut, impaired));
         if (!(injection instanceof Injection.ClockSkew)) {

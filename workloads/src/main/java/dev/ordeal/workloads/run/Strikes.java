@@ -468,8 +468,7 @@ final class Strikes {
                     meter.noteInForce();
                     recorder.struck(strike, injection);
                     firstInForce.complete(null);
-                    if (injection instanceof Injection.AtOutside) {
-                        // Only its end shows whether it has hit a request.
+                    if (cluster.countsHits(injection)) {
                         return load.waitUntil(began + part(strike, step.to()))
                                 .thenCompose(over -> cluster.probe(injection, true));
                     }

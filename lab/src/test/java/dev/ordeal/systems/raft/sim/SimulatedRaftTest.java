@@ -99,6 +99,7 @@ final class SimulatedRaftTest {
                 .filter(fault -> !fault.needs().contains(Control.THROTTLE))
                 .filter(fault -> !fault.needs().contains(Control.RESET))
                 .filter(fault -> !fault.needs().contains(Control.TCP))
+                .filter(fault -> !fault.needs().contains(Control.DELAY_MESSAGES))
                 .filter(fault -> !fault.needs().contains(Control.FAIL_SYNC))
                 .filter(fault -> !fault.needs().contains(Control.WALL_CLOCK))
                 .filter(fault -> !fault.needs().contains(Control.DAMAGE_FILES))
