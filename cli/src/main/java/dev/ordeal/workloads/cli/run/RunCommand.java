@@ -152,13 +152,13 @@ public final class RunCommand extends OrdealCommand {
                 "membership: remove-one, remove-leader, transfer, several",
                 "replacement (only with --cluster sim)",
                 "election-storm",
-                "network: slow, slow-link, flapping, duplicate (client requests), lossy (needs --cluster netns or containers), reorder, throttled (both need --cluster netns), reset (needs --cluster virtual or one-jvm)",
+                "network: slow, slow-link, flapping, duplicate (client requests), lossy (needs --cluster netns, containers or a simulation), reorder (needs --cluster netns or a simulation), throttled (needs --cluster netns), reset, late (both need --cluster virtual or one-jvm)",
                 "disk: flip, full, fail, slow (on real nodes, all but the first need root)",
                 "file: flip, truncate (for the data_files in ordeal.yaml)",
                 "power: one, leader, minority, all (a power failure, which loses unsynced writes; on real nodes, it needs root)",
                 "clock: fast, slow, jump, freeze; only if named: back, far-ahead, far-back; each also for the leader: leader-fast, …",
                 "tcp: split, small-buffers, break, forget; and power:silent (they need --cluster virtual or one-jvm)",
-                "--cluster sim supports all of these except upgrade, outside, throttled, reset, disk:fail, file, tcp, power:silent, and the clock faults that must be named."
+                "--cluster sim supports all of these except upgrade, outside, throttled, reset, late, disk:fail, file, tcp, power:silent, and the clock faults that must be named."
             })
     private String faults = "none";
 
@@ -321,7 +321,14 @@ public final class RunCommand extends OrdealCommand {
             return ExitCode.VALID.number();
         }
         Seeds ofShard = shard.of(range, Seeds::of);
-        SeveralRuns runs = new SeveralRuns(record, this, keepGoing);
+        // The machine of another shard may have the faults, so a shard only counts its runs as
+        // "not run".
+        SeveralRuns runs =
+                new SeveralRuns(
+                        record,
+                        this,
+                        keepGoing,
+                        shard.isGiven() ? LiveClusters::requireFaults : RunCommand::requireFaults);
         Campaign machines = master.isGiven() ? master.machines() : null;
         SeveralResults results = runs.carryOut(ofShard, machines, first.cluster());
         if (record.json()) {

@@ -21,7 +21,6 @@ import dev.ordeal.workloads.run.RunException;
 import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
-import dev.ordeal.workloads.session.LiveClusters;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +39,7 @@ final class SeveralRuns implements Search.Listener<Run> {
     private final RecordOptions how;
     private final RunCommand command;
     private final boolean keepGoing;
+    private final Session.Adaptation requireFaults;
     private final PrintWriter messages;
 
     private final List<Run> runs = new ArrayList<>();
@@ -50,7 +50,13 @@ final class SeveralRuns implements Search.Listener<Run> {
     private volatile boolean interrupted;
     private final Cancellation cancellation = new Cancellation();
 
-    SeveralRuns(RecordOptions how, RunCommand command, boolean keepGoing) {
+    /// @param requireFaults refuses a run whose faults its cluster cannot inject
+    SeveralRuns(
+            RecordOptions how,
+            RunCommand command,
+            boolean keepGoing,
+            Session.Adaptation requireFaults) {
+        this.requireFaults = requireFaults;
         this.how = how;
         this.command = command;
         this.keepGoing = keepGoing;
@@ -155,11 +161,7 @@ final class SeveralRuns implements Search.Listener<Run> {
     /// @throws RuntimeException if nothing was started; then there is no record
     private Run run(Scenario scenario, Executor executor) {
         String repeat = command.repeat(scenario.spec());
-        Session session =
-                how.begin(scenario, repeat)
-                        .ofSearch()
-                        .unlisted()
-                        .adapting(LiveClusters::requireFaults);
+        Session session = how.begin(scenario, repeat).ofSearch().unlisted().adapting(requireFaults);
         String name = session.directory().path().getFileName().toString();
         try {
             how.carryOut(session, scenario, repeat, executor);

@@ -190,6 +190,19 @@ final class SeveralRunsTest {
         assertThat(last()).isEqualTo(sum);
     }
 
+    @Test
+    void aFaultThatTheClusterLacksIsAWrongArgumentAsWithOneSeed() {
+        for (String cluster : List.of("process", "sim")) {
+            assertThat(
+                            ordeal(
+                                    "run register --system primary-backup --faults network:late --seeds 1..3 --cluster "
+                                            + cluster))
+                    .isEqualTo(254);
+            assertThat(err.toString())
+                    .contains("cannot inject network late: ", "--cluster virtual");
+        }
+    }
+
     /// A machine that cannot inject a fault says so, and its runs are neither valid nor forgotten.
     @Test
     void faultsThatAMachineCannotInjectAreNotRun() {
