@@ -345,7 +345,8 @@ final class Crowds {
         Service service = services.named(rng.oneOf(calibration.replicated()));
         return whole.narrowed(
                 possible.filter(fault ->
-                                !fault.isBackground()
+                                (!fault.isBackground()
+                                                || fault.needs().contains(Control.DELAY_MESSAGES))
                                         && !(fault instanceof CallFault || fault instanceof Chore))
                         .map(fault ->
                                 fault instanceof AtService aimed

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.search.strategy;
 
+import dev.ordeal.virtual.protocol.Shapes;
 import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.search.Rng;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The kinds of events that earlier tries have shown. A group is drawn first, so that hundreds of lines of a log do not crowd out five files.
 public final class EventCatalog {
@@ -68,6 +70,13 @@ public final class EventCatalog {
         return kind.startsWith("write ") || kind.startsWith("fsync ");
     }
 
+    /// Whether the nodes were seen to send messages, but never to change the contents of a file.
+    public boolean showsNoDiskWrites() {
+        return !(sends.isEmpty() && answers.isEmpty())
+                && Stream.concat(ofStart.stream(), ofDisk.stream())
+                        .noneMatch(kind -> writesOrSyncs(kind) || verb(kind).equals("truncate"));
+    }
+
     public Optional<String> any(Rng rng) {
         return from(
                 List.of(ofDisk, ofDisk, ofDisk, sends, sends, sends, lines, lines, answers), rng);
@@ -82,12 +91,26 @@ public final class EventCatalog {
     }
 
     Optional<String> ofFailover(Rng rng) {
-        Set<String> usual =
-                ofOperations.stream().map(EventCatalog::sort).collect(Collectors.toSet());
-        List<String> unusual = sends.stream().filter(kind -> !usual.contains(sort(kind))).toList();
+        List<String> unusual = unusualSends();
         return from(
                 among(ofFailover, List.of(ofDisk, sends, unusual, unusual, unusual, lines, lines)),
                 rng);
+    }
+
+    /// Those that a healthy cluster does not send, such as votes.
+    private List<String> unusualSends() {
+        Set<String> usual =
+                ofOperations.stream().map(EventCatalog::sort).collect(Collectors.toSet());
+        return sends.stream().filter(kind -> !usual.contains(sort(kind))).toList();
+    }
+
+    /// A kind of message that nodes send to each other, without the verb and the size: one of a failover as often as one of all.
+    Optional<String> kindBetweenNodes(Rng rng) {
+        List<String> ofElection = unusualSends().stream().filter(ofFailover::contains).toList();
+        String verb = Event.SEND + " ";
+        return from(List.of(sends, ofElection), rng)
+                .filter(kind -> kind.startsWith(verb))
+                .map(kind -> Shapes.withoutSize(kind.substring(verb.length())));
     }
 
     /// Mostly the last, with which the new leader begins its work.

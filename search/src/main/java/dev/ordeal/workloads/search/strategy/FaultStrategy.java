@@ -20,6 +20,7 @@ public interface FaultStrategy {
                     new BareQuorums(),
                     new RollingAbsences(),
                     new Delays(),
+                    new LateDeliveries(),
                     new OutsideFailures());
 
     /// How often it is drawn, beside the others.
@@ -39,6 +40,11 @@ public interface FaultStrategy {
             FaultStrategy strategy = rng.oneOf(remaining);
             remaining.removeIf(strategy::equals);
             strikes.addAll(strategy.strikes(strikes.isEmpty() ? window : window.part()));
+        }
+        // Old messages do most harm when other faults have changed the leader meanwhile.
+        FaultStrategy late = new LateDeliveries();
+        if (remaining.contains(late) && rng.percent(Weights.LATE_BESIDE_OTHERS_PERCENT)) {
+            strikes.addAll(late.strikes(window));
         }
         if (strikes.isEmpty() || rng.percent(Weights.CHORES_PERCENT)) {
             strikes.addAll(chores(window));

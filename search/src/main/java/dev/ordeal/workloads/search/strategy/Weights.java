@@ -29,6 +29,7 @@ public final class Weights {
 
     // FaultStrategy
     public static final int ANOTHER_STRATEGY_PERCENT = 30;
+    public static final int LATE_BESIDE_OTHERS_PERCENT = 25;
     public static final int CHORES_PERCENT = 40;
     public static final int EACH_CHORE_PERCENT = 70;
 
@@ -129,6 +130,13 @@ public final class Weights {
     public static final int DELAYS = 2;
     public static final int DELAY_MESSAGE_PERCENT = 50;
     public static final int STARVE_AT_DISK_EVENT_PERCENT = 70;
+
+    // LateDeliveries
+    public static final int LATE_DELIVERIES = 6;
+    public static final int LATE_WHOLE_WINDOW_PERCENT = 50;
+    public static final int LATE_ONE_KIND_PERCENT = 50;
+    public static final int LATE_MIN_PERCENT_OF_ONE_KIND = 15;
+    public static final int LATE_ON_ALL_LINKS_PERCENT = 75;
 
     // ApplicationPlanner
     public static final int APPLICATION_CUTS_RESET_PERCENT = 60;

@@ -3,12 +3,14 @@ package dev.ordeal.workloads.search.strategy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.Specs;
 import dev.ordeal.workloads.search.Tolerance;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,9 @@ final class FaultStrategyTest {
         RunSpec spec = calm.with(Tolerance.faults(calm));
         EventCatalog events = new EventCatalog();
         events.addOfFailover("log asks for votes");
+        events.add("send append <64");
+        events.add("send vote <32");
+        events.addOfFailover("send vote <32");
         events.addOfFailover("log leads");
         return IntStream.range(0, 30)
                 .mapToObj(index ->
@@ -51,6 +56,29 @@ final class FaultStrategyTest {
                 .containsOnly(2L);
         assertThat(draws(new RollingAbsences(), 7).map(FaultStrategyTest::mostAtOnce))
                 .containsOnly(3L);
+    }
+
+    @Test
+    void lateMessagesAreOfAllKindsOrOfOneAndLastUpToThreeFailovers() {
+        List<Injection.Late> injections =
+                draws(new LateDeliveries(), 3)
+                        .flatMap(List::stream)
+                        .map(strike ->
+                                Objects.requireNonNull(strike.course())
+                                        .steps()
+                                        .getFirst()
+                                        .injection())
+                        .map(Injection.Late.class::cast)
+                        .toList();
+
+        assertThat(injections)
+                .extracting(Injection.Late::messageKind)
+                .containsOnly("", "append", "vote");
+        assertThat(injections)
+                .hasSize(30)
+                .allMatch(late -> late.percent() <= 30 || !late.messageKind().isEmpty())
+                .allMatch(late ->
+                        late.maxNanos() >= Window.SECOND && late.maxNanos() <= 3 * Window.SECOND);
     }
 
     @Test
