@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,7 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -67,6 +69,9 @@ final class Shrinker {
 
     /// The maximum number of planned deliveries in the result. More would be harder to read than the settings of a bad network.
     private static final int MAX_DELIVERIES = 20;
+
+    /// Late messages are left out in this many groups at most.
+    private static final int MAX_GROUPS_OF_MESSAGES = 16;
 
     private final Candidates candidates;
     private final Conditions calm;
@@ -119,6 +124,7 @@ final class Shrinker {
                 isolateFault();
             }
             endAtEvidence();
+            listLateMessages();
             take(Endings.ofLastRound(best));
             milderFaults();
             take(Endings.of(best));
@@ -183,6 +189,7 @@ final class Shrinker {
             strikes();
             milderFaults();
             knowsFaults |= !candidates.over();
+            lateMessages();
             conditions();
             nodes();
             operations();
@@ -306,6 +313,39 @@ final class Shrinker {
     private Stream<Scenario> withStrikesAndOtherSeeds(List<Strike> strikes) {
         List<Strike> open = strikes.stream().map(Strike::open).toList();
         return Stream.of(strikes, open).flatMap(some -> withOtherSeeds(best.withStrikes(some)));
+    }
+
+    /// With a share, each later change would make other messages late.
+    private void listLateMessages() {
+        take(Stream.of(new LateStrikes(best).listing(outcome.trace().lateMessages())));
+    }
+
+    /// Leaves out the late messages of whole links first, and then ever fewer at once. A long list that resists stays, because its
+    /// single messages would use up all runs.
+    private void lateMessages() {
+        listLateMessages();
+        leaveOutLate(listed -> listed.message().link());
+        List<LateStrikes.Listed> before;
+        do {
+            List<LateStrikes.Listed> all = new LateStrikes(best).messages();
+            leaveOutLate(listed -> all.indexOf(listed) * MAX_GROUPS_OF_MESSAGES / all.size());
+            before = all;
+        } while (new LateStrikes(best).messages().size() < before.size());
+        take(Stream.of(new LateStrikes(best).tightened()));
+    }
+
+    private void leaveOutLate(Function<LateStrikes.Listed, Object> group) {
+        Map<Object, List<LateStrikes.Listed>> groups =
+                new LateStrikes(best)
+                        .messages().stream()
+                                .collect(
+                                        Collectors.groupingBy(
+                                                group, LinkedHashMap::new, Collectors.toList()));
+        leaveOut(
+                List.copyOf(groups.values()),
+                (scenario, kept) ->
+                        new LateStrikes(scenario)
+                                .keeping(kept.stream().flatMap(List::stream).toList()));
     }
 
     private void conditions() {
