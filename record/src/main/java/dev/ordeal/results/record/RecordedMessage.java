@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// @param arrivedNanos null if it never arrived
 /// @param fromPort 0 in the simulator, whose messages need no connection
 /// @param bytes 0 for an attempt to connect, and in the simulator
-/// @param trouble `held` or `dropped` by a cut, `refused` or `unread` by the receiver, `truncated` or `forgotten` by a fault of its connection;
-///     null if there was none
+/// @param trouble `held` or `dropped` by a cut, `refused` or `unread` by the receiver, `truncated` or `forgotten` by a fault of its connection,
+///     `late`, `lost` or `repeated` by a fault of messages; null if there was none
 /// @param text its beginning
 public record RecordedMessage(
         @JsonProperty("sent") long sentNanos,
@@ -32,6 +32,11 @@ public record RecordedMessage(
     /// [Long#MAX_VALUE] if it never arrived.
     public long arrivalOrNever() {
         return Objects.requireNonNullElse(arrivedNanos, Long.MAX_VALUE);
+    }
+
+    /// Whether a fault delayed it on its way.
+    public boolean isLate() {
+        return "late".equals(trouble);
     }
 
     RecordedMessage masked() {

@@ -167,6 +167,7 @@ final class ExcerptChoice {
                                 ? RELATED
                                 : BACKGROUND));
         addElections();
+        addLateMessages();
 
         List<Item> chosen =
                 ranks.keySet().stream()
@@ -338,6 +339,26 @@ final class ExcerptChoice {
                                 RELATED));
     }
 
+    /// Adds the late messages, and their arrivals: they may be far from what they have caused.
+    private void addLateMessages() {
+        for (LateArrival late : LateArrival.before(violation, run.messages())) {
+            RecordedMessage message = late.message();
+            Item sent = item(message);
+            add(sent, PROOF + 1);
+            if (late.hasArrived()) {
+                add(
+                        new Item(
+                                message.arrivalOrNever(),
+                                -1,
+                                Kind.MESSAGE,
+                                sent.source,
+                                "[" + late.sentence() + "]",
+                                false),
+                        PROOF + 1);
+            }
+        }
+    }
+
     /// Adds the last messages that a node received, unless they are binary: the record has dots for their numbers.
     private void addMessagesBefore(NodeMoment moment, int rank) {
         List<Item> received =
@@ -398,10 +419,7 @@ final class ExcerptChoice {
 
     private static Item item(RecordedMessage message) {
         String trouble = TimelineRows.trouble(message);
-        String text =
-                Descriptions.cut(
-                        TimelineRows.BINARY.matcher(MessageDiagram.text(message)).replaceAll("…"),
-                        MAX_MESSAGE);
+        String text = Descriptions.cut(TimelineRows.text(message), MAX_MESSAGE);
         return new Item(
                 message.sentNanos(),
                 -1,

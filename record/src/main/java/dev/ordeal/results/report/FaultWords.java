@@ -82,6 +82,12 @@ record FaultWords(Timeline.Strike strike, boolean isPast) {
                                     : "");
             case "outside" -> ofOutside();
             case "tcp" -> ofConnections();
+            case "network" ->
+                    variant().equals("late")
+                            ? "some messages%slate during the next %s (%s)"
+                                    .formatted(
+                                            are(), Descriptions.span(strike.lastedNanos()), where)
+                            : byName();
             default -> byName();
         };
     }

@@ -42,7 +42,10 @@ final class MessageChoice {
     }
 
     /// The messages, in the order in which they were sent. Call it once.
-    List<RecordedMessage> around(ChosenViolation violation) {
+    ///
+    /// @param late their messages are chosen first
+    List<RecordedMessage> around(ChosenViolation violation, List<LateArrival> late) {
+        LateArrival.messagesOf(late).forEach(message -> chosen.add(messages.indexOf(message)));
         List<Operation> operations = violation.withWriters();
         if (operations.isEmpty()) {
             lastBefore(violation.atNanos);

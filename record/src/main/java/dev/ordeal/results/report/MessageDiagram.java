@@ -29,6 +29,7 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
     private static final String CLIENTS = "clients";
     private static final Pattern NODE = Pattern.compile("n[0-9]+");
     private static final Pattern HTTP_VERSION = Pattern.compile("HTTP/1\\.[01] ");
+    private static final Pattern PADDING = Pattern.compile(" {3,}");
     private static final long LATE_NANOS = 2_000_000;
     private static final int MAX_MARKED_OPERATIONS = 12;
 
@@ -38,13 +39,15 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
     /// @param from a place in the columns
     /// @param arrivedNanos null if it never arrived
     /// @param trouble in words; empty if it simply arrived
+    /// @param remark on a message without trouble; empty if there is none
     record Arrow(
             long sentNanos,
             @Nullable Long arrivedNanos,
             int from,
             int to,
             String text,
-            String trouble) {}
+            String trouble,
+            String remark) {}
 
     record Mark(long atNanos, String text) {}
 
@@ -55,19 +58,28 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
             RunFacts facts, ReportedRun run, ChosenViolation violation, int most) {
         RecordedMessages recorded = run.messages();
         Set<String> nodes = nodes(recorded);
+        List<LateArrival> late = LateArrival.before(violation, recorded);
         List<RecordedMessage> shown =
                 new MessageChoice(recorded.all(), nodes, facts.timeoutNanos(), most)
-                        .around(violation);
+                        .around(violation, late);
         if (shown.isEmpty()) {
             return Optional.empty();
         }
         List<String> columns = columns(shown, nodes);
-        List<Arrow> arrows = shown.stream().map(message -> arrow(message, columns)).toList();
+        List<Arrow> arrows = shown.stream().map(message -> arrow(message, columns, late)).toList();
         long from = Math.min(shown.getFirst().sentNanos(), violation.sinceNanos());
         long to = Math.max(shown.getLast().sentNanos(), violation.atNanos);
         String caption = caption(recorded, shown.size(), from, to);
-        return Optional.of(
-                new MessageDiagram(caption, columns, arrows, marks(run, violation, from, to)));
+        List<Mark> marks = new ArrayList<>(marks(run, violation, from, to));
+        late.stream().filter(LateArrival::hasArrived).map(MessageDiagram::mark).forEach(marks::add);
+        return Optional.of(new MessageDiagram(caption, columns, arrows, marks));
+    }
+
+    private static Mark mark(LateArrival late) {
+        RecordedMessage message = late.message();
+        return new Mark(
+                message.arrivalOrNever(),
+                "%s→%s: %s".formatted(message.from(), message.to(), late.sentence()));
     }
 
     static Set<String> nodes(RecordedMessages recorded) {
@@ -104,22 +116,24 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
                 .formatted(count(shown), Plural.of(sent, "message"), lacking);
     }
 
-    private static Arrow arrow(RecordedMessage message, List<String> columns) {
-
+    private static Arrow arrow(
+            RecordedMessage message, List<String> columns, List<LateArrival> late) {
         return new Arrow(
                 message.sentNanos(),
                 message.arrivedNanos(),
                 Math.max(0, columns.indexOf(message.from())),
                 Math.max(0, columns.indexOf(message.to())),
                 text(message),
-                trouble(message));
+                trouble(message),
+                LateArrival.remarkOn(message, late));
     }
 
     static String text(RecordedMessage message) {
         if (message.bytes() == 0 && message.trouble() != null) {
             return "tries to connect";
         }
-        return Printable.line(HTTP_VERSION.matcher(message.text()).replaceFirst(""));
+        String text = HTTP_VERSION.matcher(message.text()).replaceFirst("");
+        return Printable.line(PADDING.matcher(text).replaceAll(" "));
     }
 
     static String trouble(RecordedMessage message) {
@@ -129,6 +143,12 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
                     arrived == null
                             ? "held by a cut, never arrived"
                             : "held by a cut until " + time(arrived);
+            case "late" -> arrived == null ? "late, never arrived" : "late until " + time(arrived);
+            case "lost" -> "lost";
+            case "repeated" ->
+                    arrived == null
+                            ? "a copy, never arrived"
+                            : "a copy, arrived at " + time(arrived);
             case "dropped" -> "stopped by a cut";
             case "truncated" -> "arrived in part, then the connection ended";
             case "forgotten" -> "lost: the other side no longer knew the connection";
@@ -167,7 +187,7 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
     }
 
     /// Messages are often less than a millisecond apart.
-    private static String time(long nanos) {
+    static String time(long nanos) {
         return String.format(Locale.ROOT, "%.4f s", nanos / 1e9);
     }
 
@@ -197,12 +217,15 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
         drawn.setCharAt(from, 'o');
         drawn.setCharAt(to, arrow.trouble.isEmpty() ? tip : '✕');
         String link = columns.get(arrow.from) + "→" + columns.get(arrow.to);
-        String trouble = arrow.trouble.isEmpty() ? delay(arrow) : " [" + arrow.trouble + "]";
+        String trouble = arrow.trouble.isEmpty() ? remark(arrow) : " [" + arrow.trouble + "]";
         return drawn + "  " + link + trouble + ": " + cut(arrow.text, MAX_TEXT);
     }
 
-    /// Says when a message arrived that was late.
-    private static String delay(Arrow arrow) {
+    /// Without a remark of its own, says when a message arrived that took long.
+    private static String remark(Arrow arrow) {
+        if (!arrow.remark.isEmpty()) {
+            return " [" + arrow.remark + "]";
+        }
         Long arrived = arrow.arrivedNanos;
         return arrived != null && arrived - arrow.sentNanos > LATE_NANOS
                 ? " [arrived at " + time(arrived) + "]"

@@ -12,6 +12,7 @@ import dev.ordeal.checker.history.NemesisEvent.MessagePlanned;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.results.record.RecordedMessage;
 import dev.ordeal.results.record.RunFacts;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,6 +29,8 @@ import java.util.stream.Stream;
 public final class Story {
     /// The events, without the nodes' beliefs.
     private static final int MAX_EVENTS = 12;
+
+    private static final int MAX_MESSAGE = 130;
 
     private static final String INDENT = " ".repeat(13);
 
@@ -57,6 +60,7 @@ public final class Story {
         strikes();
         seen();
         leaders();
+        lateMessages();
         Stream.concat(violation.withWriters().stream(), run.damage().operations().stream())
                 .distinct()
                 .forEach(this::tell);
@@ -125,6 +129,22 @@ public final class Story {
 
     private void tell(long atNanos, Weight weight, String text) {
         events.add(new Event(atNanos, weight, text));
+    }
+
+    private void lateMessages() {
+        for (LateArrival late : LateArrival.before(violation, run.messages())) {
+            RecordedMessage message = late.message();
+            String link = message.from() + "→" + message.to();
+            tell(
+                    message.sentNanos(),
+                    Weight.MEANWHILE,
+                    link
+                            + " is late: "
+                            + Descriptions.cut(TimelineRows.text(message), MAX_MESSAGE));
+            if (late.hasArrived()) {
+                tell(message.arrivalOrNever(), Weight.MEANWHILE, link + ": " + late.sentence());
+            }
+        }
     }
 
     private void strikes() {

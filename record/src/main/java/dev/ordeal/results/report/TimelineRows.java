@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -34,7 +35,7 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
     private static final Pattern CLIENT = Pattern.compile("ordeal|program-\\d+");
 
     /// The record has a dot for each binary byte.
-    static final Pattern BINARY = Pattern.compile("\\.{4,}");
+    private static final Pattern BINARY = Pattern.compile("\\.{4,}");
 
     private static final int EVIDENCE_MESSAGES = 60;
     private static final int MAX_TEXT = 600;
@@ -229,28 +230,62 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
         Set<String> nodes = MessageDiagram.nodes(run.messages());
         boolean isTraced = run.requestLanes().isPresent();
         Set<RecordedMessage> chosen = new HashSet<>();
-        run.violation()
-                .filter(violation -> violation.hasMoment)
-                .ifPresent(violation ->
-                        chosen.addAll(
-                                new MessageChoice(
-                                                run.messages().all(),
-                                                nodes,
-                                                run.facts().orElseThrow().timeoutNanos(),
-                                                EVIDENCE_MESSAGES)
-                                        .around(violation)));
-        return run.messages().all().stream()
-                .filter(message -> message.trouble() != null || !run.traces().covers(message))
-                .map(message ->
-                        new Row(
-                                message.sentNanos(),
-                                "message",
-                                machine(message.from()),
-                                machine(message.to()),
-                                BINARY.matcher(MessageDiagram.text(message)).replaceAll("…"),
-                                trouble(message),
-                                null,
-                                !isTraced && chosen.contains(message)));
+        Optional<ChosenViolation> located =
+                run.violation().filter(violation -> violation.hasMoment);
+        List<LateArrival> late =
+                located.map(violation -> LateArrival.before(violation, run.messages()))
+                        .orElse(List.of());
+        located.ifPresent(violation ->
+                chosen.addAll(
+                        new MessageChoice(
+                                        run.messages().all(),
+                                        nodes,
+                                        run.facts().orElseThrow().timeoutNanos(),
+                                        EVIDENCE_MESSAGES)
+                                .around(violation, late)));
+        List<RecordedMessage> ofLate = LateArrival.messagesOf(late);
+        Stream<Row> sent =
+                run.messages().all().stream()
+                        .filter(message ->
+                                message.trouble() != null
+                                        || ofLate.contains(message)
+                                        || !run.traces().covers(message))
+                        .map(message ->
+                                new Row(
+                                        message.sentNanos(),
+                                        "message",
+                                        machine(message.from()),
+                                        machine(message.to()),
+                                        text(message),
+                                        trouble(message, late),
+                                        null,
+                                        ofLate.contains(message)
+                                                || (!isTraced && chosen.contains(message))));
+        return Stream.concat(
+                sent, late.stream().filter(LateArrival::hasArrived).map(TimelineRows::arrival));
+    }
+
+    private static Row arrival(LateArrival late) {
+        RecordedMessage message = late.message();
+        return new Row(
+                message.arrivalOrNever(),
+                "message",
+                message.from(),
+                message.to(),
+                text(message),
+                late.sentence(),
+                null,
+                true);
+    }
+
+    /// With an ellipsis in place of binary bytes.
+    static String text(RecordedMessage message) {
+        return BINARY.matcher(MessageDiagram.text(message)).replaceAll("…");
+    }
+
+    private static String trouble(RecordedMessage message, List<LateArrival> late) {
+        String remark = message.trouble() == null ? LateArrival.remarkOn(message, late) : "";
+        return remark.isEmpty() ? trouble(message) : remark;
     }
 
     /// A decoded request and its response stand for their messages.

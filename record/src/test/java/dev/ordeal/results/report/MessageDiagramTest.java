@@ -70,6 +70,33 @@ final class MessageDiagramTest {
     }
 
     @Test
+    void aLateMessageIsShownWithWhatOvertookItAndWithItsArrival() throws IOException {
+        String late =
+                """
+                {"sent":2000000,"arrived":940000000,"from":"n2","fromPort":40009,"to":"n1","toPort":9000,"bytes":9,"trouble":"late","text":"copy      x v1"}
+                {"sent":300000000,"arrived":300300000,"from":"n3","fromPort":40007,"to":"n1","toPort":9000,"bytes":4,"text":"ping"}
+                {"sent":400000000,"arrived":400300000,"from":"n3","fromPort":40007,"to":"n1","toPort":9000,"bytes":4,"text":"ping"}
+                {"sent":901000000,"arrived":901300000,"from":"n2","fromPort":40003,"to":"n1","toPort":9000,"bytes":9,"text":"copy x v2"}
+                {"sent":901100000,"arrived":901400000,"from":"n2","fromPort":40000,"to":"n3","toPort":9000,"bytes":9,"text":"copy x v2"}
+                """;
+        ReportedRun run = run(folder, late);
+
+        assertThat(run.text())
+                .containsSubsequence(
+                        "Messages around the evidence",
+                        "n2→n1 [late until 0.9400 s]: copy x v1",
+                        "n2→n1 [overtakes the message of 0.0020 s]: copy x v2",
+                        "n2→n3: copy x v2",
+                        "0.9400 s  ── n2→n1: the message of 0.0020 s arrives 938 ms late, overtaken by 3 messages to n1");
+        assertThat(String.join("\n", run.story()))
+                .containsSubsequence("n2→n1 is late: copy x v1", "arrives 938 ms late");
+        assertThat(TimelineRows.of(run).rows())
+                .filteredOn(row -> row.at() == 940_000_000)
+                .singleElement()
+                .matches(row -> row.evidence() && row.text().equals("copy x v1"));
+    }
+
+    @Test
     void aFloodOfMessagesLeavesRoomForThoseOfTheEvidence() throws IOException {
         String idle = MESSAGES.lines().findFirst().orElseThrow().replace("600", "900") + "\n";
         String text = run(folder, idle.repeat(5_000) + MESSAGES.split("\n", 2)[1]).text();
