@@ -105,7 +105,24 @@ final class Assumptions {
                         .withWarnings(
                                 Stream.concat(shortfall.warnings().stream(), warnings().stream())
                                         .toList());
+        if (lacksOnlyKinds(shortfall.reasons())) {
+            return finding.because(UndecidedReason.KIND_NEVER_SUCCEEDED);
+        }
         return shortfall.isOnlySilence() ? finding.because(UndecidedReason.MOSTLY_SILENT) : finding;
+    }
+
+    /// The answers and the last reads are otherwise only looked at if each kind has succeeded.
+    private boolean lacksOnlyKinds(List<String> reasons) {
+        return !reasons.isEmpty()
+                && reasons.equals(kindsWithoutSuccess())
+                && reach.filter(it -> it.goal().answers().areNeededAroundStrikes()).isPresent()
+                && loadAnswers().shortcoming().isEmpty()
+                && missingFinalReads().isEmpty()
+                && AgedKeys.addTo(finding(List.of()), run).verdict() instanceof Verdict.Valid;
+    }
+
+    private LoadAnswers loadAnswers() {
+        return new LoadAnswers(history, new FaultPeriods(history), /* onlyProgress= */ false);
     }
 
     /// The simulator checks each step inside the nodes, also while they answer nobody.
@@ -164,8 +181,7 @@ final class Assumptions {
     private Shortfall withGoal(List<Gap> gaps, List<String> earlierReasons) {
         List<String> reasons = new ArrayList<>(earlierReasons);
         if (missingOperations().isEmpty()) {
-            LoadAnswers answers =
-                    new LoadAnswers(history, new FaultPeriods(history), /* onlyProgress= */ false);
+            LoadAnswers answers = loadAnswers();
             // The try of a search may have too few calls to judge each node by, and nothing extends
             // it.
             boolean hasRequests = reach.filter(it -> !it.goal().faults().isEmpty()).isPresent();
@@ -275,7 +291,15 @@ final class Assumptions {
                                     minimum,
                                     overload.isEmpty() ? " or with a higher rate" : ""));
         }
-        for (int f = 0; minimum > 0 && f < triedByKind.length; f++) {
+        if (minimum > 0) {
+            reasons.addAll(kindsWithoutSuccess());
+        }
+        return reasons;
+    }
+
+    private List<String> kindsWithoutSuccess() {
+        List<String> reasons = new ArrayList<>();
+        for (int f = 0; f < triedByKind.length; f++) {
             if (triedByKind[f] > (episodes.isEmpty() ? 0 : FEW_IN_EPISODES)
                     && succeededByKind[f] == 0) {
                 String hint =

@@ -29,6 +29,9 @@ public enum UndecidedReason {
     /// The clients got no answers for most of the load. A series of runs is valid if most of its runs did get them.
     MOSTLY_SILENT,
 
+    /// No operation of some kind succeeded, and the run lacks nothing else. A search may have seen that kind succeed in another try.
+    KIND_NEVER_SUCCEEDED,
+
     /// Any other reason, such as a read without an answer, a time limit, or a check that is described wrongly.
     OTHER;
 

@@ -95,6 +95,13 @@ public enum FaultClass {
         return compareTo(other) <= 0;
     }
 
+    /// Whether shrinking has shown that a bug needs a node to restart.
+    public static boolean needsRestart(Signature bug) {
+        return bug.needs()
+                .filter(List.of(CRASH.needed(), LOST_WRITES.needed())::contains)
+                .isPresent();
+    }
+
     /// Part of the id of a bug, so these words must not change.
     String needed() {
         return isKnown() ? Signature.NEEDS + words : words;

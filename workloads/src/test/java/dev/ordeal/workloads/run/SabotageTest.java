@@ -8,6 +8,7 @@ import dev.ordeal.checker.FaultCounts;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
@@ -20,6 +21,7 @@ import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.sim.VirtualTime;
+import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.Extension;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.NeverStarted;
@@ -30,12 +32,14 @@ import dev.ordeal.workloads.plan.TestSpec;
 import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -228,10 +232,13 @@ final class SabotageTest {
     }
 
     static List<String> kinds() {
-        return Faults.kinds();
+        return Stream.concat(
+                        Faults.kinds().stream(),
+                        Stream.of("network:late", "network:lossy", "network:reorder"))
+                .toList();
     }
 
-    /// A new kind of fault gets its row by being in the list.
+    /// A new kind of fault gets its row by being in the list. A variant that is injected in a way of its own is named above.
     @ParameterizedTest
     @MethodSource("kinds")
     void eachKindOfFaultHasToBeFeltAndObserved(String kind) {
@@ -243,6 +250,47 @@ final class SabotageTest {
                 assertUndecided(run(kind, seed, sabotage.spoil), sabotage.reason);
             }
         }
+    }
+
+    /// A search counts such a try as valid, so the reason must not cover up another one.
+    @Test
+    void aKindThatNeverSucceedsIsTheReasonOnlyIfNothingElseIsMissing() {
+        Scenario usual = plan("register", "none", 1);
+        Scenario oneCas =
+                usual.withArrivals(
+                        Stream.concat(
+                                        usual.plan().arrivals().stream()
+                                                .filter(SabotageTest::isCas)
+                                                .limit(1),
+                                        usual.plan().arrivals().stream()
+                                                .filter(arrival -> !isCas(arrival)))
+                                .sorted(Comparator.comparingLong(Arrival::atNanos))
+                                .toList());
+        Predicate<Run> lacksOnlyKind =
+                run ->
+                        run.judgement
+                                .findings()
+                                .getFirst()
+                                .isUndecidedBecause(UndecidedReason.KIND_NEVER_SUCCEEDED);
+
+        assertThat(run(oneCas, Sabotage.CAS_HANGS.spoil)).matches(lacksOnlyKind);
+        assertThat(run(usual, Sabotage.CAS_HANGS.spoil)).matches(lacksOnlyKind.negate());
+        for (Sabotage sabotage : List.of(Sabotage.FINAL_READS_HANG, Sabotage.ONE_NODE_HANGS)) {
+            Run run = run(oneCas, sabotage.spoil.andThen(Sabotage.CAS_HANGS.spoil));
+            assertUndecided(run, "cas");
+            assertThat(run).as("%s", sabotage).matches(lacksOnlyKind.negate());
+        }
+    }
+
+    private static boolean isCas(Arrival arrival) {
+        return arrival.operation().f().equals("cas");
+    }
+
+    @Test
+    void lateMessagesNeedTrafficOnTheirLinks() {
+        assertUndecided(
+                run("network:late", 2, Sabotage.LINKS_ARE_BYPASSED.spoil),
+                Sabotage.LINKS_ARE_BYPASSED.reason);
     }
 
     @ParameterizedTest

@@ -162,14 +162,16 @@ public final class Exploration {
                             .on(workers)
                             .startingAt(nextIndex)
                             .atMost(maxTries);
+            Space drawnFrom = plans.planner.space();
             for (TryResult result : searchUntilViolation(search, ofTries)) {
                 if (triage.endsSearch()) {
                     keepAnomalies(nextIndex++, result);
-                } else {
+                } else if (drawnFrom.equals(plans.planner.space())) {
                     triageAndRecord(result);
                 }
             }
-            nextIndex = plans.tries(); // Cancelled tries run again.
+            // Cancelled tries run again, and so do those whose faults have just been turned off.
+            nextIndex = plans.tries();
         }
 
         plans.serial().ifPresent(SerialSearch::endTries);
@@ -341,7 +343,7 @@ public final class Exploration {
 
     private void count(TryResult result, Observation observed, SearchTriage.OfTry triaged) {
         int index = nextIndex++;
-        Observation seen = observed;
+        Observation seen = plans.inViewOfSurvey(index, observed);
         if (index == 0 && seen.result() == ExitCode.FAILED) {
             failWithLogs(seen);
         }

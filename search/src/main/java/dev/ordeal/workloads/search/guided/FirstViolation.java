@@ -34,7 +34,8 @@ public final class FirstViolation {
                         plans,
                         TryResult::of,
                         result -> {
-                            Observation seen = result.observation();
+                            Observation seen =
+                                    plans.inViewOfSurvey(plans.tries(), result.observation());
                             if (plans.tries() == 0 && seen.result() == ExitCode.FAILED) {
                                 throw new ClusterException(seen.sentence());
                             }

@@ -22,8 +22,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Numbers the tries, and learns from them by generations. A try depends only on the seed and on earlier generations, so the tries are the
 /// same however many are carried out at once.
@@ -49,6 +51,7 @@ final class GuidedPlans implements PlanSource {
     /// Whether some valid try is from a release that did not measure that.
     private boolean hasUncountedTries;
 
+    private boolean isSurveyValid;
     private int tries;
     private int unknownTries;
     private int generationEnd;
@@ -89,6 +92,22 @@ final class GuidedPlans implements PlanSource {
         return Patience.inTry(index, planner.plan(Math.toIntExact(index)).withRules(rules));
     }
 
+    /// What a try counts as in this search. A short one with harsh faults often has no successful compare-and-set, but has still compared
+    /// its reads and writes. It is valid if the first survey has shown that each of its kinds of operation can succeed.
+    Observation inViewOfSurvey(int index, Observation seen) {
+        return seen.has(HarmlessCause.KIND_NEVER_SUCCEEDED)
+                        && isSurveyValid
+                        && kindsOfOperations(0).containsAll(kindsOfOperations(index))
+                ? seen.asValid()
+                : seen;
+    }
+
+    private Set<String> kindsOfOperations(int index) {
+        return plan(index).plan().arrivals().stream()
+                .map(arrival -> arrival.operation().f())
+                .collect(Collectors.toSet());
+    }
+
     CoverageDelta delta(Observation ofNextTry) {
         ApplicationPlanner application = planner.application;
         Measurements measured = ofNextTry.measurements();
@@ -111,7 +130,7 @@ final class GuidedPlans implements PlanSource {
                         ? SerialSummary.OF_REPLICATED_SYSTEM
                         : SerialSummary.of(account);
         return bounds.bounds(
-                space.faultsOff(),
+                planner.space().faultsOff(),
                 planner.application,
                 space.checksSerially() ? serial : null,
                 account);
@@ -141,6 +160,10 @@ final class GuidedPlans implements PlanSource {
                 if (line.unlearnedIndex() == null) {
                     learn(line.lesson());
                 }
+                line.discoveries().stream()
+                        .map(Discovery::signature)
+                        .filter(Objects::nonNull)
+                        .forEach(planner::learnFinding);
             }
             case Journal.Anomalies seen when seen.ofTry() == Journal.Anomalies.EARLIER_RELEASE ->
                     keepOfEarlierRelease(seen.lesson().anomalies());
@@ -210,6 +233,7 @@ final class GuidedPlans implements PlanSource {
     void learn(CoverageDelta delta) {
         int index = tries++;
         Observation seen = delta.observation();
+        isSurveyValid |= index == 0 && seen.result() == ExitCode.VALID;
         measure(index, seen);
         // The tails of a violated plan would show its violation again, and a survey is long and
         // dull. Episodes have no times at which to cut them.

@@ -10,6 +10,9 @@ enum HarmlessCause {
     /// The faults let too few operations through.
     TOO_HARSH("too few operations succeeded"),
 
+    /// The faults let no operation of some kind succeed, mostly no compare-and-set, and nothing else is missing.
+    KIND_NEVER_SUCCEEDED("no operation of some kind succeeded"),
+
     /// The system's own timeouts are shorter than the drawn latencies.
     TOO_SLOW("it answered nothing with the drawn latencies and settings"),
 

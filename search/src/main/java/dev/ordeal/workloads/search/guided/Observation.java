@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.search.guided;
 
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -57,10 +58,7 @@ record Observation(
                 };
         String cause =
                 result == ExitCode.UNDECIDED && done.doubt().isEmpty()
-                        ? (done.plan().hasSerialEpisodes()
-                                        ? HarmlessCause.SERIAL_STEP
-                                        : HarmlessCause.TOO_HARSH)
-                                .stored
+                        ? harmlessCause(done).stored
                         : causeOf(sentence);
         return new Observation(
                 result,
@@ -83,6 +81,21 @@ record Observation(
                         .allMatch(finding ->
                                 finding.check().equals(SerialCheck.NAME)
                                         || finding.verdict() instanceof Verdict.Valid);
+    }
+
+    private static HarmlessCause harmlessCause(Try done) {
+        if (done.plan().hasSerialEpisodes()) {
+            return HarmlessCause.SERIAL_STEP;
+        }
+        boolean lacksOnlyKind =
+                done.outcome().cut() == null
+                        && !done.plan().isApplicationTry()
+                        && done.outcome().judgement().findings().stream()
+                                .filter(finding -> !(finding.verdict() instanceof Verdict.Valid))
+                                .allMatch(finding ->
+                                        finding.isUndecidedBecause(
+                                                UndecidedReason.KIND_NEVER_SUCCEEDED));
+        return lacksOnlyKind ? HarmlessCause.KIND_NEVER_SUCCEEDED : HarmlessCause.TOO_HARSH;
     }
 
     private static String causeOf(String sentence) {
@@ -114,6 +127,11 @@ record Observation(
                 outageNanos,
                 behaviours,
                 measurements);
+    }
+
+    Observation asValid() {
+        return new Observation(
+                ExitCode.VALID, "", "", virtualNanos, outageNanos, behaviours, measurements);
     }
 
     Observation excused(HarmlessCause harmless) {

@@ -6,6 +6,8 @@ import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.results.night.Signature;
 import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
@@ -21,8 +23,10 @@ import dev.ordeal.workloads.search.strategy.CrashPoints;
 import dev.ordeal.workloads.search.strategy.EventCatalog;
 import dev.ordeal.workloads.search.strategy.EventRule;
 import dev.ordeal.workloads.search.strategy.FaultStrategy;
+import dev.ordeal.workloads.search.strategy.RestartBudget;
 import dev.ordeal.workloads.search.strategy.Weights;
 import dev.ordeal.workloads.search.strategy.Window;
+import dev.ordeal.workloads.triage.FaultClass;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -55,13 +59,16 @@ final class Planner {
 
     final RoundPlanner rounds;
 
-    private final Space space;
+    /// After [#learnFinding], it may lack the faults that restart a node.
+    private Space space;
+
     private final Swarm swarm;
     private final boolean crashesFirstStart;
     private final List<Integer> surveyed;
     private final List<Integer> working = new ArrayList<>();
     private long electionNanos = SECOND;
     private boolean hadFailover;
+    private boolean leavesOutRestarts;
 
     Planner(Space space) {
         this.space = space;
@@ -79,6 +86,31 @@ final class Planner {
                         ? new ApplicationPlanner(space, swarm, experiments)
                         : null;
         surveyed = application == null ? space.nodeCounts() : List.of(space.base().nodes());
+    }
+
+    Space space() {
+        return space;
+    }
+
+    /// Whether this bug only shows that the nodes keep nothing on disk, and other faults remain to be tried. Nearly every restart would
+    /// show it again, and hide the other bugs. A user who has asked for crashes keeps them.
+    boolean isLossOfMemory(Signature bug) {
+        return application == null
+                && space.around() == null
+                && space.requested().isEmpty()
+                && !Explorable.of(space.system()).tolerates().getOrDefault("kill", false)
+                && events.showsNoDiskWrites()
+                && FaultClass.needsRestart(bug)
+                && space.withoutRestarts().faults(space.base().nodes()).stream()
+                        .anyMatch(fault -> fault.needs().contains(Control.CUT));
+    }
+
+    /// Turns restarts off after such a bug, from the next try on rather than from the next generation.
+    void learnFinding(Signature bug) {
+        if (!leavesOutRestarts && isLossOfMemory(bug)) {
+            leavesOutRestarts = true;
+            space = space.withoutRestarts();
+        }
     }
 
     int surveys() {
@@ -139,6 +171,19 @@ final class Planner {
     }
 
     Candidate draw(int index) {
+        Candidate drawn = drawWithAnyFaults(index);
+        if (!leavesOutRestarts) {
+            return drawn;
+        }
+        // Kept plans and rounds still have some.
+        List<Strike> others =
+                drawn.whole().strikes().stream()
+                        .filter(strike -> !RestartBudget.restarts(strike.fault()))
+                        .toList();
+        return new Candidate(drawn.whole().withStrikes(others), drawn.endNanos());
+    }
+
+    private Candidate drawWithAnyFaults(int index) {
         Rng rng = Rng.of(space.base().seed(), index);
         if (application != null) {
             ApplicationPlanner planner = application;

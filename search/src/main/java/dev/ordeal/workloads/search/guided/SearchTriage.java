@@ -39,6 +39,8 @@ final class SearchTriage {
     private static final int MIN_SHRINKING_RUNS = 120;
     private static final int MAX_SHRINKING_RUNS = 500;
     private static final String NOT_REPEATED = "a violation was not repeated in a new process";
+    private static final String KEEPS_NOTHING_ON_DISK =
+            "note: the nodes write nothing to disk, so a restart loses their state. If you accept that, write  tolerates: {kill: false}. The search goes on without restarts";
 
     final SeenBugs seenBugs = new SeenBugs();
     boolean shrinks = true;
@@ -240,12 +242,14 @@ final class SearchTriage {
 
         private void report(BugId suspect, Triaged found, long cpuSeconds) {
             seenBugs.add(suspect, found.violation().bug(), found.signature());
-            if (reported.add(found.signature())) {
+            boolean isFirst = reported.add(found.signature());
+            if (isFirst) {
                 discoveries.add(Discovery.of(index, found, cpuSeconds));
             }
+            boolean isLossOfMemory = planner.isLossOfMemory(found.signature());
             switch (found) {
                 case Confirmed confirmed -> {
-                    hasNewBug = true;
+                    hasNewBug |= !isLossOfMemory;
                     page.explain(confirmed);
                     listener.found(confirmed);
                 }
@@ -257,6 +261,9 @@ final class SearchTriage {
                                             found.violation().isShrunk() ? "" : " (not shrunk)"));
                     listener.recognized(recognized);
                 }
+            }
+            if (isFirst && isLossOfMemory) {
+                listener.note(KEEPS_NOTHING_ON_DISK);
             }
         }
 

@@ -21,6 +21,7 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Tolerance;
 import dev.ordeal.workloads.search.application.Share;
+import dev.ordeal.workloads.search.strategy.RestartBudget;
 import dev.ordeal.workloads.session.LiveClusters;
 import java.util.Collections;
 import java.util.List;
@@ -45,6 +46,14 @@ public record Space(
         @Nullable Scenario around,
         Share share,
         List<RequestedFault> requested) {
+    private static final Set<Control> OF_LINKS =
+            Set.of(
+                    Control.CUT,
+                    Control.DELAY,
+                    Control.DELAY_MESSAGES,
+                    Control.LOSE,
+                    Control.REORDER);
+
     public enum Part {
         NODES,
         CLIENTS,
@@ -72,6 +81,13 @@ public record Space(
 
     public Space withShare(Share other) {
         return new Space(base, rules, fixed, pace, disk, around, other, requested);
+    }
+
+    /// The same search without the faults that restart a node.
+    Space withoutRestarts() {
+        List<Fault> others =
+                base.faults().stream().filter(fault -> !RestartBudget.restarts(fault)).toList();
+        return new Space(base.with(others), rules, fixed, pace, disk, around, share, requested);
     }
 
     /// The same search, which has to test each entry of this text of `--faults`. A search around a plan
@@ -190,9 +206,7 @@ public record Space(
     }
 
     private static boolean needsOthers(Fault fault) {
-        return fault.needs().contains(Control.CUT)
-                || fault.needs().contains(Control.DELAY)
-                || fault.variant().equals("minority");
+        return !Collections.disjoint(fault.needs(), OF_LINKS) || fault.variant().equals("minority");
     }
 
     <T> T either(Part part, T given, T drawn) {

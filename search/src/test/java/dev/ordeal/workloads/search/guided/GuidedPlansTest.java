@@ -7,6 +7,7 @@ import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.results.night.Signature;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.campaign.ShardFile;
@@ -19,6 +20,7 @@ import dev.ordeal.workloads.search.Tolerance;
 import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
+import dev.ordeal.workloads.search.strategy.RestartBudget;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -136,6 +138,57 @@ final class GuidedPlansTest {
         assertThat(borne("tolerates: {'kill:all': false}"))
                 .contains("power one")
                 .doesNotContain("kill all", "power all");
+    }
+
+    @Test
+    void whoeverDoesNotTolerateAPartitionGetsNoLateOrLostMessages() throws IOException {
+        assertThat(borne(""))
+                .contains("network late", "network lossy")
+                .doesNotContain("network duplicate");
+        assertThat(borne("tolerates: {partition: false, 'network:duplicate': true}"))
+                .contains("network reorder", "network duplicate")
+                .doesNotContain("network late", "network lossy");
+    }
+
+    private static GuidedPlans surveyed(ExitCode result, String event) {
+        GuidedPlans search = search(Specs.ofRegisters("etcd", 3), Set.of(Space.Part.NODES));
+        Map<Feature, Long> seen = new LinkedHashMap<>();
+        seen.put(Feature.Kind.EVENT.of("send vote <8"), 5L);
+        seen.put(Feature.Kind.EVENT.of(event), 5L);
+        search.learn(search.delta(new Observation(result, "", "", 1, 1_000_000_000, seen, null)));
+        return search;
+    }
+
+    private static boolean restartsAfter(String needs, String event) {
+        GuidedPlans search = surveyed(ExitCode.VALID, event);
+        search.planner.learnFinding(
+                Signature.of("etcd", "register", "lost write", needs, List.of()));
+        return LongStream.range(1, search.size())
+                .mapToObj(search::plan)
+                .flatMap(plan -> plan.strikes().stream())
+                .anyMatch(strike -> RestartBudget.restarts(strike.fault()));
+    }
+
+    @Test
+    void restartsEndOnlyOnceTheyHaveBrokenAStoreThatWritesNothingToDisk() {
+        assertThat(restartsAfter("needs a crash", "log leads")).isFalse();
+        assertThat(restartsAfter("needs a crash", "write wal")).isTrue();
+        assertThat(restartsAfter("needs a delay", "log leads")).isTrue();
+        assertThat(restartsAfter(Signature.NOT_SHRUNK, "log leads")).isTrue();
+    }
+
+    @Test
+    void aKindOfOperationMayFailInATryOnlyIfItHasSucceededInTheSurvey() {
+        Observation valid = new Observation(ExitCode.VALID, "", "", 1, 1, Map.of(), null);
+        Observation withoutCas = valid.excused(HarmlessCause.KIND_NEVER_SUCCEEDED);
+        Observation tooHarsh = valid.excused(HarmlessCause.TOO_HARSH);
+
+        assertThat(surveyed(ExitCode.VALID, "log leads").inViewOfSurvey(1, withoutCas))
+                .isEqualTo(valid);
+        assertThat(surveyed(ExitCode.VALID, "log leads").inViewOfSurvey(1, tooHarsh))
+                .isEqualTo(tooHarsh);
+        assertThat(surveyed(ExitCode.UNDECIDED, "log leads").inViewOfSurvey(1, withoutCas))
+                .isEqualTo(withoutCas);
     }
 
     @Test
