@@ -1,12 +1,15 @@
 // A Raft key/value server in one thread: server NUMBER DATA CLIENT-ADDRESS PEER-ADDRESS STATUS-ADDRESS
 // ADDRESS-OF-1,ADDRESS-OF-2,... The environment variable BUG lists the enabled bugs. Each bug is one block that only
 // adds lines, so the program is correct without it.
+//
+// By default, all messages to a peer share one connection, and so stay in order. With POOLED=1, each request takes an
+// idle connection of a pool and gets its reply there, as with an HTTP or RPC library, so messages can overtake others.
 #include "wire.h"
 
 typedef enum { FOLLOWER, CANDIDATE, LEADER } Role;
 typedef enum { CLIENT_PORT, PEER_PORT, STATUS_PORT } Port;
-enum { MAX_NODES = 10, MAX_SLOTS = 64, RING_SIZE = 4096, MAX_READS = 256, MAX_IN_FLIGHT = 4, SNAPSHOT_EVERY = 100 };
-enum { HEARTBEAT_MS = 50, ELECTION_MS = 150, REDIAL_MS = 500 };
+enum { MAX_NODES = 10, MAX_SLOTS = 256, RING_SIZE = 4096, MAX_READS = 256, MAX_IN_FLIGHT = 4, SNAPSHOT_EVERY = 100 };
+enum { HEARTBEAT_MS = 50, ELECTION_MS = 150, REDIAL_MS = 500, REQUEST_TIMEOUT_MS = 3000, POOL_SIZE = 24 };
 
 typedef struct {
     Caller caller;
@@ -18,7 +21,12 @@ typedef struct {
     int index, round, acks;
 } PendingRead;
 typedef struct {
+    Connection connection;
+    long busy_since;  // 0: it waits for no reply.
+} Pooled;
+typedef struct {
     Connection out;
+    Pooled pool[POOL_SIZE];
     struct sockaddr_in addr;
     int next, match, in_flight;
     long asked_at;
@@ -44,12 +52,15 @@ static Connection slots[MAX_SLOTS];
 static Port slot_port[MAX_SLOTS];
 static const char *enabled_bugs;
 static bool asserts;  // ASSERTS=1: panic where a careful library would.
+static bool uses_pools;
+static Connection *request_connection;  // Of the message that is being handled.
 static bool logs_entries;  // LOG_ENTRIES is set: log what the checks commit and election need.
 
 #define LOG(i) ring[(i) % RING_SIZE]
 #define EACH_PEER(p)                      \
     for (int p = 1; p <= node_count; p++) \
         if (p != self)
+#define EACH_POOLED(c) EACH_PEER(p) for (Pooled *c = peers[p].pool; c < peers[p].pool + POOL_SIZE; c++)
 #define log_line(...) fprintf(stderr, __VA_ARGS__)
 
 static bool bug_enabled(const char *name) { return enabled_bugs && strstr(enabled_bugs, name); }
@@ -162,18 +173,38 @@ static void recover(void) {
 
 // ---- Messages. They wait in buffers until the end of the event loop iteration.
 
+// An idle connection, else a new one. A full pool gives up its oldest request.
+static Connection *take_from_pool(Peer *p) {
+    Pooled *idle = 0, *closed = 0, *oldest = p->pool;
+    for (Pooled *each = p->pool; each < p->pool + POOL_SIZE; each++) {
+        if (each->busy_since && now - each->busy_since > REQUEST_TIMEOUT_MS) disconnect(&each->connection);
+        if (!each->connection.open)
+            closed = each, each->busy_since = 0;
+        else if (!each->busy_since)
+            idle = each;
+        if (each->busy_since < oldest->busy_since) oldest = each;
+    }
+    Pooled *taken = idle ? idle : closed ? closed : oldest;
+    if (!idle) disconnect(&taken->connection), dial(&taken->connection, p->addr);
+    taken->busy_since = now;
+    return &taken->connection;
+}
+
 static void send_to_peer(int p, Message *m, int body) {
+    m->from = self, m->term = meta.term;
+    bool asks = m->kind == REQUEST_VOTE || m->kind == APPEND || m->kind == SNAPSHOT;
+    if (uses_pools && asks) return enqueue(take_from_pool(&peers[p]), m, body);
+    if (uses_pools && (m->kind == VOTE || m->kind == APPEND_REPLY)) return enqueue(request_connection, m, body);
     Connection *c = &peers[p].out;
     if (peers[p].asked_at && now - peers[p].asked_at > REDIAL_MS) disconnect(c), peers[p].asked_at = 0;
     if (!c->open) dial(c, peers[p].addr);
-    if (!peers[p].asked_at && (m->kind == REQUEST_VOTE || m->kind == APPEND || m->kind == SNAPSHOT))
-        peers[p].asked_at = now;
-    m->from = self, m->term = meta.term;
+    if (!peers[p].asked_at && asks) peers[p].asked_at = now;
     enqueue(c, m, body);
 }
 
 static void flush_all(void) {
     EACH_PEER(p) flush(&peers[p].out);
+    EACH_POOLED(c) flush(&c->connection);
     for (int i = 0; i < MAX_SLOTS; i++) flush(&slots[i]);
 }
 
@@ -261,6 +292,9 @@ static void on_appended(Message *m) {
     }
     if (p->in_flight) p->in_flight--;
     if (m->ok && m->index > p->match) p->match = min(m->index, last_index);
+    // BUG acks-all
+    if (bug_enabled("acks-all") && m->ok) p->match = last_index;
+    // END
     if (!m->ok && m->index) p->next = min(p->next, m->index), p->match = min(p->match, p->next - 1);
     if (p->next <= p->match) p->next = p->match + 1;
 }
@@ -380,6 +414,9 @@ static void on_message(Message *m) {
     // BUG stale-reply
     if (bug_enabled("stale-reply") && m->kind == APPEND_REPLY) current = 1;
     // END
+    // BUG old-vote
+    if (bug_enabled("old-vote") && m->kind == VOTE) current = 1;
+    // END
     if (m->kind == REQUEST_VOTE) send_to_peer(m->from, &(Message){.kind = VOTE, .ok = granted}, 0);
     if (m->kind == VOTE && current && role == CANDIDATE && m->ok) count_vote(m->from);
     if (m->kind == APPEND_REPLY && current && role == LEADER) on_appended(m);
@@ -417,8 +454,13 @@ static void on_input(int slot) {
                               role == LEADER ? "200 OK" : "503 No");
         return flush(c), disconnect(c);
     }
+    request_connection = c;
     for (Message m; next_message(c, &m); on_message(&m))
         if (slot_port[slot] == CLIENT_PORT) m.caller.node = self, m.caller.slot = slot;
+}
+
+static void on_reply(Pooled *c) {
+    for (Message m; next_message(&c->connection, &m); on_message(&m)) c->busy_since = 0;
 }
 
 static void update_clock(void) {
@@ -430,7 +472,7 @@ static void update_clock(void) {
 int main(int argc, char **argv) {
     if (argc != 7) panic("usage: server NUMBER DATA CLIENT PEER STATUS ALL-PEERS\n");
     self = atoi(argv[1]), enabled_bugs = getenv("BUG"), asserts = getenv("ASSERTS") && atoi(getenv("ASSERTS"));
-    logs_entries = getenv("LOG_ENTRIES");
+    logs_entries = getenv("LOG_ENTRIES"), uses_pools = getenv("POOLED") && atoi(getenv("POOLED"));
     for (char *each = strtok(strdup(argv[6]), ","); each; each = strtok(0, ","))
         peers[++node_count].addr = parse_address(each);
     unsigned seed;
@@ -438,7 +480,8 @@ int main(int argc, char **argv) {
     srandom(seed);
     data_dir = open(".", O_RDONLY | O_CLOEXEC);
     recover();
-    struct pollfd fds[3 + MAX_NODES + MAX_SLOTS];
+    enum { MAX_POLLED = 3 + MAX_NODES * (1 + POOL_SIZE) + MAX_SLOTS };
+    struct pollfd fds[MAX_POLLED];
     for (int i = 0; i < 3; i++) {
         struct sockaddr_in addr = parse_address(argv[3 + i]);
         fds[i] = (struct pollfd){socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0), POLLIN, 0};
@@ -448,9 +491,11 @@ int main(int argc, char **argv) {
     update_clock();
     reset_election_timer();
     for (;; finish_iteration()) {
-        Connection *polled[3 + MAX_NODES + MAX_SLOTS];
+        Connection *polled[MAX_POLLED];
         int n = 3;
         EACH_PEER(p) if (peers[p].out.open) polled[n] = &peers[p].out, fds[n] = poll_request(polled[n]), n++;
+        int first_pooled = n;
+        EACH_POOLED(c) if (c->connection.open) polled[n] = &c->connection, fds[n] = poll_request(polled[n]), n++;
         int first_slot = n;
         for (int i = 0; i < MAX_SLOTS; i++)
             if (slots[i].open) polled[n] = &slots[i], fds[n] = poll_request(polled[n]), n++;
@@ -460,7 +505,10 @@ int main(int argc, char **argv) {
         for (int i = 3; i < n; i++) {
             if (!fds[i].revents) continue;
             on_poll_events(polled[i], fds[i].revents);
-            if (i >= first_slot) on_input(polled[i] - slots);
+            if (i >= first_slot)
+                on_input(polled[i] - slots);
+            else if (i >= first_pooled)
+                on_reply((Pooled *)polled[i]);
         }
         for (int i = 0, slot = 0; i < 3; i++) {
             int fd = fds[i].revents ? accept4(fds[i].fd, 0, 0, SOCK_NONBLOCK | SOCK_CLOEXEC) : -1;

@@ -12,16 +12,29 @@ import java.util.stream.Stream;
 /// A C program with planted bugs, in the resources under `benchmarks`.
 ///
 /// @param sources the first has the bugs
-record BenchmarkProgram(String name, String workload, List<String> sources) {
+record BenchmarkProgram(String name, String workload, String description, List<String> sources) {
     /// In place of a bug: the correct program.
     static final String NONE = "none";
 
+    private static final List<String> RAFT =
+            List.of("raft/server.c", "raft/client.c", "raft/wire.h");
+
     static final List<BenchmarkProgram> ALL =
             List.of(
+                    new BenchmarkProgram("raft", "register", "raft/ordeal.yaml", RAFT),
+                    new BenchmarkProgram("pooled", "register", "raft/pooled.yaml", RAFT),
                     new BenchmarkProgram(
-                            "raft", "register", List.of("server.c", "client.c", "wire.h")),
-                    new BenchmarkProgram("app", "operations", List.of("app.c", "check.c")),
-                    new BenchmarkProgram("notes", "operations", List.of("notes.c")));
+                            "chain",
+                            "register",
+                            "chain/ordeal.yaml",
+                            List.of("chain/chain.c", "raft/client.c", "raft/wire.h")),
+                    new BenchmarkProgram(
+                            "app",
+                            "operations",
+                            "app/ordeal.yaml",
+                            List.of("app/app.c", "app/check.c")),
+                    new BenchmarkProgram(
+                            "notes", "operations", "notes/ordeal.yaml", List.of("notes/notes.c")));
 
     private static final Pattern BUG = Pattern.compile("(?m)^ *// BUG (\\S+)$");
 
@@ -40,13 +53,13 @@ record BenchmarkProgram(String name, String workload, List<String> sources) {
         if (!Files.exists(directory)) {
             compile(Files.createDirectories(directory));
         }
-        String description = resource("ordeal.yaml").replace("BUG: " + NONE, "BUG: " + bug);
-        return Files.writeString(directory.resolve(bug + ".yaml"), description);
+        String text = resource(description).replace("BUG: " + NONE, "BUG: " + bug);
+        return Files.writeString(directory.resolve(bug + ".yaml"), text);
     }
 
     private void compile(Path directory) throws IOException {
         for (String source : sources) {
-            Files.writeString(directory.resolve(source), resource(source));
+            Files.writeString(directory.resolve(fileName(source)), resource(source));
         }
         for (String source : sources) {
             if (source.endsWith(".c")) {
@@ -58,14 +71,18 @@ record BenchmarkProgram(String name, String workload, List<String> sources) {
                                 "-pthread",
                                 "-w",
                                 "-o",
-                                source.replace(".c", ""),
-                                source),
+                                fileName(source).replace(".c", ""),
+                                fileName(source)),
                         directory);
             }
         }
     }
 
-    private String resource(String file) {
-        return HtmlPage.resource(BenchmarkProgram.class, "/benchmarks/" + name + "/" + file);
+    private static String fileName(String source) {
+        return source.substring(source.indexOf('/') + 1);
+    }
+
+    private static String resource(String file) {
+        return HtmlPage.resource(BenchmarkProgram.class, "/benchmarks/" + file);
     }
 }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "explore",
         description = {
-            "Measures the tries and the CPU time that explore needs for the planted bugs of three C programs: a Raft server and two applications. It needs cc.",
+            "Measures the tries and the CPU time that explore needs for the planted bugs of four C programs: a Raft server with two transports, chain replication, and two applications. It needs cc.",
             "The exit code is 1 if a correct program is reported as violated, or if the search has become much worse than that of --against."
         },
         sortOptions = false)
