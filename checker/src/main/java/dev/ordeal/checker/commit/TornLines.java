@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// Removes the facts of log lines that were cut short, or that ran into other output. Such a line may still match its
 /// pattern, so only the other lines show that it is damaged.
 final class TornLines {
-    private final Map<Long, List<Applied.Entry>> entriesByIndex;
+    /// Without repetitions, because a node may log an entry again at every restart.
+    private final Map<Long, Set<Applied.Entry>> entriesByIndex;
+
     private final NavigableSet<Long> terms;
 
     private TornLines(List<NodeStreams> nodes) {
@@ -21,7 +24,7 @@ final class TornLines {
                 nodes.stream()
                         .flatMap(node -> node.applied().stream())
                         .map(Applied::entry)
-                        .collect(Collectors.groupingBy(Applied.Entry::index));
+                        .collect(Collectors.groupingBy(Applied.Entry::index, Collectors.toSet()));
         terms =
                 nodes.stream()
                         .flatMap(node -> node.events().stream())
@@ -47,7 +50,7 @@ final class TornLines {
     private boolean isTorn(Applied applied) {
         Applied.Entry entry = applied.entry();
         return applied.line() != null
-                && entriesByIndex.getOrDefault(entry.index(), List.of()).stream()
+                && entriesByIndex.getOrDefault(entry.index(), Set.of()).stream()
                         .filter(other ->
                                 !other.equals(entry)
                                         && other.term() == entry.term()
