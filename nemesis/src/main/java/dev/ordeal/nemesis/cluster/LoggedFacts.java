@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -42,6 +43,16 @@ final class LoggedFacts {
     private final Path file;
     private final FailureReports reports;
     private final StringBuilder unwritten = new StringBuilder();
+
+    /// What the node last logged for each index.
+    private final Map<Long, String> entries = new HashMap<>();
+
+    /// The highest index of its earlier lives. A node that replays its log at every start would make the record grow
+    /// with the square of the time, so consecutive lines that only repeat entries up to here are recorded by their last.
+    private long replayableIndex = -1;
+
+    private @Nullable ObjectNode lastReplayed;
+    private long highestIndex = -1;
     private int incarnation;
     private boolean lifeHasTerm;
     private long runningNanos;
@@ -86,9 +97,11 @@ final class LoggedFacts {
     }
 
     void countStart() {
+        addLastReplayed();
         if (lifeHasTerm) {
-            unwritten.append(fact(runningNanos).put("event", "stopped")).append('\n');
+            add(fact(runningNanos).put("event", "stopped"));
         }
+        replayableIndex = highestIndex;
         lifeHasTerm = false;
         incarnation++;
     }
@@ -103,19 +116,43 @@ final class LoggedFacts {
             ObjectNode fact = fact(nanos).put("line", NodeLog.shown(line));
             try {
                 if (invariant.rule().isAboutEntries()) {
-                    addEntry(fact, invariant, lastMatch(invariant.pattern(), groups, line));
-                    lastIndex = fact.path("index").asLong();
+                    noteEntry(fact, entry(invariant, lastMatch(invariant.pattern(), groups, line)));
                 } else {
                     addEvent(fact, invariant, groups);
                     lifeHasTerm = true;
                     expectLine(invariant, true);
+                    add(fact);
                 }
-                unwritten.append(fact).append('\n');
             } catch (NumberFormatException | ArithmeticException e) {
                 reports.unchecked(
                         "the invariant \"%s\" matched a line whose index or term is no whole number"
                                 .formatted(invariant.name()));
             }
+        }
+    }
+
+    private void noteEntry(ObjectNode fact, ObjectNode entry) {
+        long index = entry.path("index").asLong();
+        lastIndex = index;
+        highestIndex = Math.max(highestIndex, index);
+        String text = entry.toString();
+        boolean isRepeated = text.equals(entries.put(index, text));
+        if (isRepeated && index <= replayableIndex) {
+            lastReplayed = fact.setAll(entry);
+        } else {
+            add(fact.setAll(entry));
+        }
+    }
+
+    private void add(ObjectNode fact) {
+        addLastReplayed();
+        unwritten.append(fact).append('\n');
+    }
+
+    private void addLastReplayed() {
+        if (lastReplayed != null) {
+            unwritten.append(lastReplayed).append('\n');
+            lastReplayed = null;
         }
     }
 
@@ -172,7 +209,8 @@ final class LoggedFacts {
         return NO_VOTE.matcher(bare).matches() ? null : bare;
     }
 
-    private static void addEntry(ObjectNode fact, LogInvariant invariant, MatchResult groups) {
+    private static ObjectNode entry(LogInvariant invariant, MatchResult groups) {
+        ObjectNode fact = JsonNodeFactory.instance.objectNode();
         String term = group(invariant, groups, "term");
         String entry = group(invariant, groups, "entry");
         fact.put("kind", Applied.LOGGED)
@@ -185,6 +223,7 @@ final class LoggedFacts {
         if (invariant.rule() == LogInvariant.Rule.APPLIED_ONCE) {
             fact.put("result", Applied.NO_DUPLICATE);
         }
+        return fact;
     }
 
     private static @Nullable String group(LogInvariant invariant, MatchResult groups, String name) {
@@ -200,6 +239,7 @@ final class LoggedFacts {
 
     /// A node that has logged nothing gets an empty file, which tells it from one whose file was lost.
     void flush() throws IOException {
+        addLastReplayed();
         if (!invariants.isEmpty()
                 && incarnation > 0
                 && (!unwritten.isEmpty() || Files.notExists(file))) {

@@ -92,6 +92,19 @@ final class LoggedFactsTest {
         assertThat(judge(check, logs).verdict()).isInstanceOf(Verdict.Valid.class);
     }
 
+    @Test
+    void aReplayIsRecordedByItsLastLineAndByWhatDiffers() throws IOException {
+        String log = "1 is a, 2 is b, 3 is c, 4 is d";
+        String lives =
+                String.join(", restart, ", log, log, log.replace("is c", "is x") + ", 5 is e");
+
+        assertThat(judge("commit", lives).verdict().sentence())
+                .contains("n1 in its life 1 applied \"c\", but n1 in its life 3 applied \"x\"");
+        assertThat(NodeStreams.readLogged("n1", folder.resolve("n1")).applied())
+                .extracting(entry -> entry.incarnation() + ":" + entry.index())
+                .containsExactly("1:1", "1:2", "1:3", "1:4", "2:4", "3:2", "3:3", "3:4", "3:5");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
