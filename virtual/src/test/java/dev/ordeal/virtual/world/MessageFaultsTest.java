@@ -132,7 +132,7 @@ final class MessageFaultsTest {
         net.sendMany(aFifth());
 
         List<Integer> numbers =
-                net.seen.stream().map(line -> Integer.parseInt(line.split(" ")[1])).toList();
+                net.seen.stream().map(line -> Integer.parseInt(line.split(" ", 2)[1])).toList();
         assertThat(numbers)
                 .containsExactlyInAnyOrderElementsOf(IntStream.range(0, 200).boxed().toList())
                 .isNotEqualTo(numbers.stream().sorted().toList());

@@ -53,7 +53,7 @@ final class LateMessagesIT {
     private String ordeal(int exitCode, String command) {
         StringWriter out = new StringWriter();
         PrintWriter writer = new PrintWriter(out, true);
-        String[] words = (command + " --results " + folder.resolve("results")).split(" ");
+        String[] words = (command + " --results " + folder.resolve("results")).split(" ", -1);
         assertThat(Main.commandLine().setOut(writer).setErr(writer).execute(words))
                 .as("%s", out)
                 .isEqualTo(exitCode);
