@@ -6,6 +6,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,6 +45,9 @@ final class RowTimes {
     /// By the text of each candidate that the run has written, when it did.
     private final Map<Column, Map<String, List<Window>>> writes = new HashMap<>();
 
+    /// The columns in which a number has changed. A counter may grow by about one a second, so its pace alone makes it no time.
+    private final Set<Column> counters = new HashSet<>();
+
     /// For the columns with times, the written candidates that are none.
     private final Map<Column, Set<String>> exceptions = new HashMap<>();
 
@@ -69,6 +73,9 @@ final class RowTimes {
                 Objects.requireNonNullElse(change.before(), Map.of());
         Map<String, @Nullable Object> after = Objects.requireNonNullElse(change.after(), Map.of());
         after.forEach((column, value) -> {
+            if (before.get(column) instanceof Number old && !old.equals(value)) {
+                counters.add(new Column(change.table(), column));
+            }
             Set<String> written = candidatesIn(value);
             written.removeAll(candidatesIn(before.get(column)));
             for (String candidate : written) {
@@ -102,6 +109,7 @@ final class RowTimes {
                         .toList();
         Set<Written> following =
                 varying.stream()
+                        .filter(written -> written.isNearClock() || !counters.contains(column))
                         .filter(written ->
                                 written.wasCurrent()
                                         || varying.stream().anyMatch(written::keepsPaceWith))

@@ -94,6 +94,20 @@ final class RowTimesTest {
     }
 
     @Test
+    void aSharedCounterMayGrowAsFastAsTheClock() {
+        List<RowsRead> reads = new ArrayList<>();
+        for (int number = 0; number <= 20; number++) {
+            long count = TWO_GIB + number;
+            RowChange change = new RowChange("t", "1", Map.of("c", count - 1), Map.of("c", count));
+            long millis = START_MILLIS + 1000L * number;
+            reads.add(
+                    new RowsRead(number, List.of(change), List.of(), List.of(), List.of(), millis));
+        }
+
+        assertThat(new RowTimes(reads).leftOut()).isEmpty();
+    }
+
+    @Test
     void aDocumentKeepsItsQuotaBesideItsTime() {
         assertThat(maskedLast(now -> "free %s at %s".formatted(TWO_GIB - episode(now), now / 1000)))
                 .isEqualTo("free 2147483629 at {time}");
