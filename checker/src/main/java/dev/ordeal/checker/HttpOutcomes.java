@@ -11,6 +11,8 @@ import dev.ordeal.checker.history.RunPhase;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /// The HTTP operations of a run, each with its status and with how it relates to the faults. The reads of checks are left out.
@@ -40,11 +42,11 @@ public final class HttpOutcomes {
         }
     }
 
-    private record Window(long fromNanos, long toNanos) {}
-
     private final History history;
     private final long loadNanos;
-    private final List<Window> faults;
+
+    /// For the beginning of each fault, the latest end of all that have begun by then.
+    private final NavigableMap<Long, Long> faultEnds = new TreeMap<>();
 
     private HttpOutcomes(History history) {
         this.history = history;
@@ -53,18 +55,18 @@ public final class HttpOutcomes {
         history.nemesis(FaultLifted.class)
                 .forEach(event ->
                         lifted.put(event.fault().strike(), event.timeNanos() + RECOVERY_NANOS));
-        faults =
-                history.nemesis(FaultInjected.class)
-                        .map(event ->
-                                new Window(
-                                        Math.max(
-                                                event.timeNanos() - INJECTION_NANOS,
-                                                event.timeNanos() > loadNanos
-                                                        ? loadNanos
-                                                        : Long.MIN_VALUE),
-                                        lifted.getOrDefault(
-                                                event.fault().strike(), Long.MAX_VALUE)))
-                        .toList();
+        for (FaultInjected event : history.nemesis(FaultInjected.class).toList()) {
+            long earliest = event.timeNanos() > loadNanos ? loadNanos : Long.MIN_VALUE;
+            faultEnds.merge(
+                    Math.max(event.timeNanos() - INJECTION_NANOS, earliest),
+                    lifted.getOrDefault(event.fault().strike(), Long.MAX_VALUE),
+                    Math::max);
+        }
+        long latest = Long.MIN_VALUE;
+        for (Map.Entry<Long, Long> fault : faultEnds.entrySet()) {
+            latest = Math.max(latest, fault.getValue());
+            fault.setValue(latest);
+        }
     }
 
     /// In the order of the operations; none for a history before format 3.
@@ -139,12 +141,11 @@ public final class HttpOutcomes {
     }
 
     private Period period(int i) {
-        List<Window> begun =
-                faults.stream().filter(fault -> fault.fromNanos <= history.endedNanos(i)).toList();
-        if (begun.isEmpty()) {
+        Map.Entry<Long, Long> begun = faultEnds.floorEntry(history.endedNanos(i));
+        if (begun == null) {
             return Period.WITHOUT_FAULT;
         }
-        return begun.stream().anyMatch(fault -> history.invokedNanos(i) <= fault.toNanos)
+        return history.invokedNanos(i) <= begun.getValue()
                 ? Period.DURING_FAULT
                 : Period.AFTER_FAULT;
     }
