@@ -389,7 +389,12 @@ final class NodeWatch implements AutoCloseable {
             long before = log.consumed();
             try {
                 Consumer<String> reader = line -> readLine(line, now);
-                log.read(now, reader.andThen(line -> facts.read(line, now)), this::reportRewrite);
+                List<String> lines = new ArrayList<>();
+                log.read(now, reader.andThen(lines::add), this::reportRewrite);
+                // The checks rely on a fact never being dated before its line was written. On a
+                // busy machine, much may be written between `now` and the end of the read.
+                long readNanos = host.timesLogs() ? now : System.nanoTime();
+                lines.forEach(line -> facts.read(line, readNanos));
                 facts.flush();
                 if (all && !log.isFlooded()) {
                     log.finishLine(reader);
@@ -398,7 +403,8 @@ final class NodeWatch implements AutoCloseable {
                     // Reports find the lines near an event by this, whatever times the program
                     // writes.
                     Path times = log.path.resolveSibling("node.log.times");
-                    Files.writeString(times, now + " " + log.consumed() + "\n", CREATE, APPEND);
+                    String mark = readNanos + " " + log.consumed() + "\n";
+                    Files.writeString(times, mark, CREATE, APPEND);
                 }
             } catch (IOException e) {
                 reports.unreadable(log, e);
