@@ -35,7 +35,8 @@ final class Checks {
             case OffsetLog.NAME -> data(name, OffsetLog::new);
             case NodeChecks.COMMIT ->
                     one(name, (run, budget) -> NodeChecks.commit(run, facts(run), budget));
-            case NodeChecks.ELECTION -> one(name, NodeChecks::election);
+            case NodeChecks.ELECTION ->
+                    one(name, (run, budget) -> NodeChecks.election(run, facts(run), budget));
             case Progress.NAME -> one(name, (run, budget) -> Progress.check(run));
             case OperationProgress.NAME ->
                     one(name, (run, budget) -> new OperationProgress(run).check());

@@ -166,8 +166,7 @@ final class NodeChecks {
                         .because(UndecidedReason.NOTHING_TO_CHECK);
     }
 
-    static Finding election(RunRecord run, Budget budget) {
-        ClusterFacts facts = run.facts();
+    static Finding election(RunRecord run, ClusterFacts facts, Budget budget) {
         boolean isLogged = !facts.isComplete();
         List<NodeStreams> nodes = facts.nodes();
         List<String> recording =
