@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -42,10 +41,10 @@ final class FailingRequests {
                 .isEmpty();
     }
 
-    /// Returns the names of the requests that worked on objects from before the deployment.
-    Set<String> judge() {
+    /// Returns whether any request worked on objects from before the deployment.
+    boolean judge() {
         failuresIn(run.of(Stage.NEW)).forEach(this::judgeOnFreshKeys);
-        Set<String> worked = new TreeSet<>();
+        boolean hasAnyWorked = false;
         for (VersionBatch first : run.withDistinctKeys(Stage.OLD_OBJECTS)) {
             List<VersionBatch> attempts = run.attemptsOf(first);
             Set<Slot> failingAtLast = failuresIn(List.of(attempts.getLast())).keySet();
@@ -55,11 +54,11 @@ final class FailingRequests {
                             judgeOnOldObject(first, slot, failed);
                         }
                     });
-            run.operationsOf(attempts.getLast()).stream()
-                    .filter(request -> request.outcome() == Outcome.OK)
-                    .forEach(request -> worked.add(request.f()));
+            hasAnyWorked |=
+                    run.operationsOf(attempts.getLast()).stream()
+                            .anyMatch(request -> request.outcome() == Outcome.OK);
         }
-        return worked;
+        return hasAnyWorked;
     }
 
     /// A rate limit is no failure.

@@ -105,8 +105,7 @@ public final class VersionCheck {
         MixedRequests mixed = new MixedRequests(run, findings);
         Set<String> requests = mixed.judge();
         boolean usedOldObjects =
-                run.hasOldObjects()
-                        && !new FailingRequests(run, cleanStart, findings).judge().isEmpty();
+                run.hasOldObjects() && new FailingRequests(run, cleanStart, findings).judge();
         int fields = compareData(run, cleanStart, findings);
         Optional<Finding> notValid = violatedOrOpen(findings, ofCleanStart != null);
         if (notValid.isPresent()) {
