@@ -72,7 +72,7 @@ final class MessageChoice {
                             !nodes.contains(message.from())
                                     && message.to().equals(operation.node());
             // The record may lack the header in which an application gets its value.
-            Predicate<String> hasKey = hasWord(operation.key());
+            Predicate<String> hasKey = mentions(operation.key());
             Predicate<RecordedMessage> fits =
                     Access.writes(operation).isEmpty()
                             ? message -> hasKey.test(message.text())
@@ -125,15 +125,16 @@ final class MessageChoice {
     static Predicate<RecordedMessage> names(Operation operation) {
         List<Predicate<String>> ways = new ArrayList<>();
         for (Access write : Access.sent(operation)) {
-            ways.add(hasWord(write.key()).and(hasWord(write.value())));
+            ways.add(mentions(write.key()).and(mentions(write.value())));
         }
         if (ways.isEmpty()) {
-            ways.add(hasWord(operation.key()));
+            ways.add(mentions(operation.key()));
         }
         return message -> ways.stream().anyMatch(way -> way.test(message.text()));
     }
 
-    private static Predicate<String> hasWord(@Nullable Object word) {
+    /// Only digits continue a key or a value, because a binary message has arbitrary letters beside its fields.
+    private static Predicate<String> mentions(@Nullable Object word) {
         if (word == null) {
             return text -> true;
         }
