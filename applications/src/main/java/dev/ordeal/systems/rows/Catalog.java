@@ -98,7 +98,14 @@ record Catalog(Connection connection, Driver driver, boolean isLegacy) {
     /// @param source what follows `from` in a query of its rows
     /// @param activity changes within some seconds of a write. It costs nothing to read, but may also change without one
     /// @param isHidden whether row-level security may hide some of its rows
-    record Table(String name, String quoted, String source, String activity, boolean isHidden) {}
+    /// @param partitions their names; empty unless it is a partitioned table of PostgreSQL
+    record Table(
+            String name,
+            String quoted,
+            String source,
+            String activity,
+            boolean isHidden,
+            List<String> partitions) {}
 
     /// A row of [#POSTGRESQL_TABLES].
     private record Partition(
@@ -145,7 +152,8 @@ record Catalog(Connection connection, Driver driver, boolean isLegacy) {
                                             row.get(1),
                                             row.get(1),
                                             row.get(2),
-                                            false)));
+                                            false,
+                                            List.of())));
         } else {
             Map<String, List<Partition>> byTable = new LinkedHashMap<>();
             query(POSTGRESQL_TABLES).stream()
@@ -169,7 +177,8 @@ record Catalog(Connection connection, Driver driver, boolean isLegacy) {
                     first.quoted,
                     "only " + first.quoted,
                     first.activity,
-                    first.isHidden && !isLegacy);
+                    first.isHidden && !isLegacy,
+                    List.of());
         }
         String ignored =
                 partitions.stream()
@@ -184,7 +193,8 @@ record Catalog(Connection connection, Driver driver, boolean isLegacy) {
                                 ? ""
                                 : " where tableoid not in (%s)".formatted(ignored)),
                 partitions.stream().map(Partition::activity).collect(Collectors.joining(" ")),
-                first.isHidden);
+                first.isHidden,
+                partitions.stream().map(Partition::name).toList());
     }
 
     /// False if a policy fails for this user, as one does that needs a setting of the application's session.

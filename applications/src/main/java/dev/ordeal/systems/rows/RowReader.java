@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ public final class RowReader implements AutoCloseable {
     private final boolean isLegacy;
     private final AtomicBoolean isReading = new AtomicBoolean();
     private final Map<String, Seen> seen = new HashMap<>();
+    private final Map<String, List<String>> partitions = new HashMap<>();
     private volatile @Nullable Connection connection;
     private @Nullable List<String> spread;
     private int reads;
@@ -135,12 +137,20 @@ public final class RowReader implements AutoCloseable {
             }
         }
         seen.putAll(current);
+        Map<String, List<String>> newPartitions = new TreeMap<>();
+        for (Table table : all) {
+            if (!table.partitions().equals(partitions.getOrDefault(table.name(), List.of()))) {
+                newPartitions.put(table.name(), table.partitions());
+            }
+        }
+        partitions.putAll(newPartitions);
         return new RowsRead(
                 reads++,
                 changes,
                 tooLarge,
                 newRanges,
                 all.stream().filter(Table::isHidden).map(Table::name).toList(),
+                newPartitions,
                 isLegacy ? null : System.currentTimeMillis());
     }
 

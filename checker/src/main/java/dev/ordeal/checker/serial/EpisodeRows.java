@@ -25,6 +25,8 @@ final class EpisodeRows {
     /// The tables that the search has named as logs.
     final Set<String> logs = new TreeSet<>();
 
+    final Partitions partitions;
+
     /// Those that have changed, but could not be read.
     private final Set<String> tooLarge = new TreeSet<>();
 
@@ -55,6 +57,7 @@ final class EpisodeRows {
                                 .collect(Collectors.toSet()));
         List<String> spread = new ArrayList<>();
         List<RowsRead> results = new ArrayList<>();
+        Map<String, List<String>> partitionsByTable = new TreeMap<>();
         for (Operation read : reads) {
             if (read.argument() instanceof Map<?, ?> argument
                     && argument.get(RowsRead.LOGS) instanceof List<?> names) {
@@ -67,11 +70,13 @@ final class EpisodeRows {
                 }
                 results.add(rows);
                 hidden.addAll(rows.hidden());
+                partitionsByTable.putAll(rows.partitions());
                 tooLarge.addAll(rows.tooLarge());
                 spread.addAll(rows.spread());
                 owners.add(rows.changes(), String.valueOf(read.key()), read.invokedNanos());
             }
         }
+        partitions = new Partitions(partitionsByTable);
         findFlaws(episodes, reads);
         byKey = owners.all.stream().collect(Collectors.groupingBy(Owned::key));
         comparable = new ComparableRows(owners.byId, spread, new RowTimes(results));

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param tooLarge the tables that have changed, but have more than [#MAX_ROWS]
 /// @param spread the tables that this read has given ranges of ids, in the order of these ranges
 /// @param hidden the tables of which row-level security may hide rows from the reader
+/// @param partitions those of each partitioned table whose partitions have changed since the previous read
 /// @param clockMillis the time of day when it ended; null in the records of 0.4.0, and for its plans
 @Internal
 public record RowsRead(
@@ -27,6 +28,8 @@ public record RowsRead(
         List<String> spread,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
                 List<String> hidden,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                Map<String, List<String>> partitions,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long clockMillis) {
     /// Begins the paths of the fields of tables.
     public static final String ROWS = "rows";

@@ -227,10 +227,11 @@ public record SerialCheck(
 
     /// Judges a history with [exact values][History#hasStrictTypes].
     public Finding judge(History history) {
-        return finding(new SerialHistory(this, history).results());
+        SerialHistory serial = new SerialHistory(this, history);
+        return finding(serial.results(), serial.partitions());
     }
 
-    private static Finding finding(List<PairResult> results) {
+    private static Finding finding(List<PairResult> results, Partitions partitions) {
         List<Anomaly> anomalies =
                 results.stream()
                         .flatMap(result -> result.anomalies().stream())
@@ -239,6 +240,10 @@ public record SerialCheck(
         List<Anomaly> confirmed = anomalies.stream().filter(Anomaly::isConfirmed).toList();
         long passed = results.stream().filter(PairResult::hasPassed).count();
         if (!confirmed.isEmpty()) {
+            Map<String, Object> figures = new LinkedHashMap<>(Map.of(ANOMALIES, confirmed));
+            if (!partitions.byTable().isEmpty()) {
+                figures.put(Partitions.FIGURE, partitions.byTable());
+            }
             return new Finding(
                     NAME,
                     new Verdict.Violated(confirmed.getFirst().sentence(), evidence(confirmed)),
@@ -246,7 +251,7 @@ public record SerialCheck(
                             .map(anomaly -> new Rule(Rule.Kind.DATA, anomaly.kind().words()))
                             .distinct()
                             .toList(),
-                    details(results, Map.of(ANOMALIES, confirmed), null));
+                    details(results, figures, null));
         }
         if (!anomalies.isEmpty()) {
             return new Finding(

@@ -32,9 +32,9 @@ public final class SerialHistory {
     public record Effect(List<String> changedReads, boolean isLate, boolean isDone, String doubt)
             implements Serializable {}
 
-    public SerialHistory(SerialCheck check, History history) {
-        this.check = check;
+    public SerialHistory(SerialCheck described, History history) {
         rows = new EpisodeRows(history);
+        check = rows.partitions.withTablesIn(described);
         episodes = new KeyHistoryReader(check, history, trees, rows).read();
         keys = episodes.stream().map(KeyHistory::key).collect(Collectors.toSet());
         references =
@@ -53,6 +53,10 @@ public final class SerialHistory {
                         references.values(),
                         check.rows() == null ? List.of() : check.rows().compared());
         episodes.forEach(episode -> rows.addTo(episode, quiet, trees));
+    }
+
+    Partitions partitions() {
+        return rows.partitions;
     }
 
     private Map<Pair, List<KeyHistory>> tests() {

@@ -35,6 +35,7 @@ final class RowTimesTest {
                             List.of(),
                             List.of(),
                             List.of(),
+                            Map.of(),
                             millis));
         }
         return new RowTimes(reads);
@@ -101,7 +102,14 @@ final class RowTimesTest {
             RowChange change = new RowChange("t", "1", Map.of("c", count - 1), Map.of("c", count));
             long millis = START_MILLIS + 1000L * number;
             reads.add(
-                    new RowsRead(number, List.of(change), List.of(), List.of(), List.of(), millis));
+                    new RowsRead(
+                            number,
+                            List.of(change),
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            Map.of(),
+                            millis));
         }
 
         assertThat(new RowTimes(reads).leftOut()).isEmpty();

@@ -17,6 +17,9 @@ final class RowsCheckTest {
     private final List<RowChange> changes = new ArrayList<>();
     private final List<String> tooLarge = new ArrayList<>();
     private final List<String> hidden = new ArrayList<>();
+    private final Map<String, List<String>> partitions = new HashMap<>();
+    private final Map<String, List<String>> accepted = new HashMap<>();
+    private final List<String> ignored = new ArrayList<>();
     private List<String> compared = List.of();
     private List<String> logs = List.of();
     private int reads;
@@ -67,6 +70,7 @@ final class RowsCheckTest {
                                 tooLarge,
                                 reads++ == 0 ? List.of("orders") : List.of(),
                                 hidden,
+                                partitions,
                                 1_800_000_010_000L + 1000L * (reads - 1))
                         .toValue();
         changes.clear();
@@ -111,9 +115,16 @@ final class RowsCheckTest {
         log.end(Purpose.RACE, true, this::readRows);
         references(effect);
         SerialCheck check =
-                EpisodeLog.check(
+                new SerialCheck(
                         List.of(new Request("pay", 0, Request.Kind.CHANGE)),
                         List.of(),
+                        List.of(),
+                        List.of(),
+                        false,
+                        false,
+                        false,
+                        ignored,
+                        accepted,
                         new SerialCheck.Rows(compared));
         return new SerialHistory(check, log.history()).results().getFirst();
     }
@@ -137,6 +148,22 @@ final class RowsCheckTest {
         assertThat(anomaly.sentence())
                 .endsWith("the table payments has 2 new rows. One at a time, it has 1");
         assertThat(anomaly.acceptingLine()).endsWith(": rows/payments/added}");
+    }
+
+    @Test
+    void anAcceptLineOfAPartitionHoldsForItsTable() {
+        partitions.put("payments", List.of("payments_2026", "payments_2027"));
+        accepted.put("pay + pay", List.of("rows/payments_2027/added"));
+
+        assertThat(race(this::pay, this::pay).hasPassed()).isTrue();
+    }
+
+    @Test
+    void anIgnoredPartitionDoesNotHideTheOthers() {
+        partitions.put("payments", List.of("payments_2026", "payments_2027"));
+        ignored.add("rows/payments_2026");
+
+        assertThat(race(this::pay, this::pay).anomalies()).isNotEmpty();
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.serial.Partitions;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.cluster.ExitWords;
 import java.util.List;
@@ -66,15 +67,19 @@ public final class Symptoms {
         Stream<String> rules =
                 isOfNodes(finding.check()) ? Stream.empty() : rules(finding).stream();
         Stream<String> sites =
-                evidence(finding).stream().flatMap(piece -> formerSites(finding.check(), piece));
+                evidence(finding).stream().flatMap(piece -> formerSites(finding, piece));
         return Stream.of(of(finding), kinds, sites, rules).flatMap(names -> names);
     }
 
-    /// 0.3.0 named no caller of a function that wraps a library, and read no trace within a JSON log line.
-    static Stream<String> formerSites(String check, Evidence evidence) {
+    /// 0.3.0 named no caller of a function that wraps a library, and read no trace within a JSON log line. 0.4.0 named a partition
+    /// instead of its table.
+    static Stream<String> formerSites(Finding finding, Evidence evidence) {
         FailureSite site = evidence.site();
-        if (site == null || check.equals(SerialCheck.NAME)) {
+        if (site == null) {
             return Stream.empty();
+        }
+        if (finding.check().equals(SerialCheck.NAME)) {
+            return Partitions.formerSites(finding, site).map(Symptoms::of);
         }
         String callee = site.frame().split(", called from ", 2)[0];
         Stream<FailureSite> ofLines =

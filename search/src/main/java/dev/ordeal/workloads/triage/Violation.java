@@ -94,10 +94,10 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
                 .toList();
     }
 
-    /// The ids that 0.3.0 gave to those bugs, if it named their sites otherwise.
+    /// The ids that earlier releases gave to those bugs, if they named their sites otherwise.
     List<BugId> bugsAtFormerSites() {
         return allEvidence()
-                .flatMap(evidence -> Symptoms.formerSites(bug.check(), evidence))
+                .flatMap(evidence -> Symptoms.formerSites(finding(), evidence))
                 .flatMap(
                         site -> possibleBugs().stream().map(possible -> possible.withSymptom(site)))
                 .toList();
@@ -145,7 +145,7 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
                         Symptoms.of(bug.check(), evidence).equals(bug.symptom())
                                 || Symptoms.ofKind(bug.check(), evidence.kind())
                                         .equals(bug.symptom())
-                                || Symptoms.formerSites(bug.check(), evidence)
+                                || Symptoms.formerSites(finding(), evidence)
                                         .anyMatch(bug.symptom()::equals));
     }
 }

@@ -13,6 +13,8 @@ import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.HistoryBuilder;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
+import dev.ordeal.checker.serial.Partitions;
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
@@ -110,6 +112,28 @@ final class BugIdTest {
     void theIdIsStable() {
         assertThat(new BugId("foreign-raft", REGISTER, "stale read", FaultClass.LOST_WRITES).id())
                 .isEqualTo("47b88845bd");
+    }
+
+    private static Violation lostUpdateIn(String field, Map<String, Object> figures) {
+        FailureSite site = new FailureSite("pay + pay", "lost update", field, "");
+        Evidence evidence =
+                new Evidence("", "", List.of(), List.of(), List.of(), List.of(), site, null);
+        Verdict verdict = new Verdict.Violated("violated", List.of(evidence));
+        Judgement judgement =
+                new Judgement(List.of(new Finding(SerialCheck.NAME, verdict, figures)));
+        return new Violation(BugId.first(plan(), judgement).orElseThrow(), plan(), judgement);
+    }
+
+    @Test
+    void anIdThatNamesAPartitionMatchesTheSameDamageInItsTable() {
+        Violation earlier = lostUpdateIn("rows/sales_2027/changed/total", Map.of());
+        KnownBugs known = new KnownBugs(List.of(earlier.bug().id()));
+        Map<String, Object> figures =
+                Map.of(Partitions.FIGURE, Map.of("sales", List.of("sales_2026", "sales_2027")));
+
+        assertThat(known.match(lostUpdateIn("rows/sales/changed/total", figures))).isPresent();
+        assertThat(known.match(lostUpdateIn("rows/sales/changed/tax", figures))).isEmpty();
+        assertThat(known.match(lostUpdateIn("rows/salesmen/changed/total", figures))).isEmpty();
     }
 
     @Test

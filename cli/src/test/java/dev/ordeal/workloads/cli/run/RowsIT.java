@@ -60,6 +60,7 @@ final class RowsIT {
         assertThat(faulty.ordeal(1, "check DIR/results/latest")).contains(damage);
         assertThat(Files.readString(directory.resolve("results/latest/history.jsonl")))
                 .contains("api_token")
+                .containsOnlyOnce("\"topic\":[\"topic_0\",\"topic_1\"]")
                 .doesNotContain("Canary");
         assertThat(directory.resolve("results/latest/finding.md"))
                 .content()
