@@ -6,7 +6,7 @@
 
   <groupId>dev.ordeal</groupId>
   <artifactId>ordeal</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
 
   <name>Ordeal</name>
@@ -659,7 +659,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Builds that name 0.3.0, 0.2.0, 0.1.0 or 0.1.0-SNAPSHOT get the code that is installed. The snapshot is a relocation. The others are
+    <!-- Builds that name an earlier release or 0.1.0-SNAPSHOT get the code that is installed. The snapshot is a relocation. The others are
          copies, because Gradle does not follow a relocation that changes only the version. -->
     <profile>
       <id>former-version</id>
@@ -720,6 +720,11 @@
                         <replacestring from="&lt;/parent>" to="&lt;/parent>&lt;version>0.3.0&lt;/version>"/>
                       </filterchain>
                     </copy>
+                    <copy file="pom.xml" tofile="${project.build.directory}/former-versions/0.4.0.pom" encoding="UTF-8" overwrite="true">
+                      <filterchain>
+                        <replacestring from="&lt;/parent>" to="&lt;/parent>&lt;version>0.4.0&lt;/version>"/>
+                      </filterchain>
+                    </copy>
                   </target>
                 </configuration>
               </execution>
@@ -772,6 +777,17 @@
                 <configuration>
                   <file>${project.artifact.file}</file>
                   <pomFile>${project.build.directory}/former-versions/0.3.0.pom</pomFile>
+                </configuration>
+              </execution>
+              <execution>
+                <id>copy-as-0.4.0</id>
+                <phase>install</phase>
+                <goals>
+                  <goal>install-file</goal>
+                </goals>
+                <configuration>
+                  <file>${project.artifact.file}</file>
+                  <pomFile>${project.build.directory}/former-versions/0.4.0.pom</pomFile>
                 </configuration>
               </execution>
             </executions>

@@ -6,7 +6,7 @@
   <!-- Without a parent: whoever imports this gets these versions and no others. -->
   <groupId>dev.ordeal</groupId>
   <artifactId>ordeal-bom</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Ordeal: bill of materials</name>
   <description>The versions of Ordeal's libraries that belong together.</description>
@@ -83,7 +83,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- Builds that import 0.3.0, 0.2.0, 0.1.0 or 0.1.0-SNAPSHOT get the version that is installed. -->
+  <!-- Builds that import an earlier release or 0.1.0-SNAPSHOT get the version that is installed. -->
   <build>
     <plugins>
       <plugin>
@@ -163,6 +163,17 @@
             <configuration>
               <file>${project.build.directory}/former-versions/bom-0.3.0.pom</file>
               <pomFile>${project.build.directory}/former-versions/bom-0.3.0.pom</pomFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>bom-0.4.0</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/former-versions/bom-0.4.0.pom</file>
+              <pomFile>${project.build.directory}/former-versions/bom-0.4.0.pom</pomFile>
             </configuration>
           </execution>
           <execution>
