@@ -38,7 +38,7 @@
     const withReason = (run) => el("div", {}, el("p", {}, campaignLink(campaign.name), ": " + run.reason), run.command ? command(run.command) : null);
     const sentences = [
       unexplained > 0 && plural(unexplained, undecided.length ? "more run" : "run") + " got no verdict",
-      idleFaults.length && "these faults never took effect: " + idleFaults.join(", "),
+      idleFaults.length && "no strike of these faults counted: " + idleFaults.join(", "),
       campaign.tested.skipped.length && plural(campaign.tested.skipped.length, "test") + " did not fit into the budget",
       !campaign.runs && "it made no run",
       campaign.coverage[DOUBTS] && !undecided.length && plural(campaign.coverage[DOUBTS], "result") + " may hide a violation",

@@ -240,7 +240,7 @@ final class SitePageIT {
                     .contains(
                             "no answers for 36 s",
                             "ordeal run --seed 5",
-                            "never took effect: clock",
+                            "no strike of these faults counted: clock",
                             "elections fell by half");
             assertThat(tab.texts("#tested").getFirst()).contains("ordeal run register", "kill");
             assertThat(

@@ -41,7 +41,7 @@ record NightVerdict(Progress progress, List<Seen> seen, Suite suite, boolean has
             if (lacksFaults(campaign)) {
                 warnings.add(
                         campaign.name()
-                                + ": faults that never took effect: "
+                                + ": faults without a strike that counts: "
                                 + String.join(", ", campaign.neverStruck()));
             }
         }

@@ -40,14 +40,14 @@ public record FaultTotals(Map<String, Long> effective) {
                 : figures.counted();
     }
 
-    /// `faults that never took effect: clock, pause`; empty if each kind took effect.
+    /// `faults without a strike that counts: clock, pause`; empty if each entry has one.
     public String missing() {
         String kinds =
                 effective.entrySet().stream()
                         .filter(each -> each.getValue() == 0)
                         .map(Map.Entry::getKey)
                         .collect(Collectors.joining(", "));
-        return kinds.isEmpty() ? "" : "faults that never took effect: " + kinds;
+        return kinds.isEmpty() ? "" : "faults without a strike that counts: " + kinds;
     }
 
     /// `kill 3, partition 0`.
