@@ -72,13 +72,15 @@ final class ReleasedSerialFindingIT {
                 .endsWith("exit code 1");
     }
 
+    /// The search may also find another true bug: the stored program reads a request with one `recv`, and so fails under `tcp:split`.
     @Test
     void aResumedSearchReportsItsFindingOnce() throws Exception {
         assertThat(
                         ordeal(
                                 "explore operations --system ordeal.yaml --shrink 0s --results night --resume --keep-going --tries 8 --seed 2026120100000001"))
                 .contains(LOST_UPDATE)
-                .doesNotContain("found, shrinking")
+                .doesNotContainPattern(
+                        "found, shrinking and repeating it: (?!store wrote to its log)")
                 .endsWith("exit code 1");
     }
 
