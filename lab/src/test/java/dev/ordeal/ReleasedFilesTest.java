@@ -252,7 +252,16 @@ final class ReleasedFilesTest {
 
     /// Scripts use these commands and options, also the old names of some. A `=` means that the option takes a value.
     @ParameterizedTest
-    @ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45", "365a9e97", "d66cbbef", "2361dd8d"})
+    @ValueSource(
+            strings = {
+                "a182eaa1",
+                "437e636e",
+                "e6e91d45",
+                "365a9e97",
+                "d66cbbef",
+                "2361dd8d",
+                "e8cdd63f"
+            })
     void everyCommandAndOptionIsStillThere(String release) throws IOException {
         Set<String> now = new TreeSet<>();
         addOptions(Main.commandLine(), "ordeal", now);
