@@ -21,27 +21,26 @@ without a find prove little.
 `./ordeal real-bugs --rows ID` installs both versions from npm or Maven Central, and searches them. The rows need Node.js 20, and some need Redis,
 Debian's PostgreSQL or a JDK. With `--install VERSION` it only installs that version, and prints the command that searches it.
 
-| row | problem | a violation counts if | affected | result | control | result of control | other violations |
-|---|---|---|---|---|---|---|---|
+| row | Ordeal | problem | a violation counts if | affected | result | control | result of control | other violations |
+|---|---|---|---|---|---|---|---|---|
 """;
 
     private ApplicationTable() {}
 
-    static String section(List<ExploredResult> results) {
+    static String section(Board board) {
         StringBuilder page = new StringBuilder(INTRODUCTION);
         for (ExploredBug bug : ApplicationBugs.ALL) {
             ExploredResult result =
-                    results.stream()
+                    board.explored().stream()
                             .filter(stored -> stored.bug().equals(bug.id()))
                             .findFirst()
                             .orElse(new ExploredResult(bug.id(), List.of(), null));
             Release control = Objects.requireNonNull(bug.control());
             List<Hunt> controlHunts = Stream.ofNullable(result.control()).toList();
             page.append(
-                    "| [%s](%s) | %s | %s | %s | %s | %s | %s | %s |\n"
+                    "| %s | %s | %s | %s | %s | %s | %s | %s |\n"
                             .formatted(
-                                    bug.id(),
-                                    bug.thread(),
+                                    board.firstCells(bug.id(), bug.thread()),
                                     bug.what(),
                                     bug.evidence().words(),
                                     bug.faulty().version(),

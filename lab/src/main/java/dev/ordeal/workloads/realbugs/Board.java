@@ -5,10 +5,12 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import dev.ordeal.results.record.OrdealBuild;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,20 +23,23 @@ import org.jspecify.annotations.Nullable;
 /// @param machine the description of the machine of the latest results
 /// @param results the results, in the order of [RealBugs]
 /// @param explored those of the [ExploredBug]s that were run
+/// @param releases by the id of a bug, the release of Ordeal that last ran its affected version
 public record Board(
         String machine,
         List<Result> results,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<ExploredResult> explored) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<ExploredResult> explored,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> releases) {
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     public Board {
         results = List.copyOf(results);
         explored = List.copyOf(explored);
+        releases = Collections.unmodifiableMap(new TreeMap<>(releases));
     }
 
     public Board(String machine, List<Result> results) {
-        this(machine, results, List.of());
+        this(machine, results, List.of(), Map.of());
     }
 
     /// Reads a saved board. If there is no file, the board is empty.
@@ -46,7 +51,7 @@ public record Board(
         }
         try {
             Board saved = JSON.readValue(file.toFile(), Board.class);
-            return new Board(machine, saved.results, saved.explored);
+            return new Board(machine, saved.results, saved.explored, saved.releases);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
                     file + " is not a board of real bugs: " + e.getOriginalMessage(), e);
@@ -68,7 +73,11 @@ public record Board(
                 before.ifPresent(all::add);
             }
         }
-        return new Board(machine, all, explored);
+        return new Board(
+                machine,
+                all,
+                explored,
+                newer.red() == null ? releases : withThisRelease(newer.bug()));
     }
 
     /// The same for a bug that is explored.
@@ -83,7 +92,22 @@ public record Board(
                                 now.bug(),
                                 now.faulty().isEmpty() ? before.faulty() : now.faulty(),
                                 now.control() == null ? before.control() : now.control()));
-        return new Board(machine, results, List.copyOf(byBug.values()));
+        return new Board(
+                machine,
+                results,
+                List.copyOf(byBug.values()),
+                newer.faulty().isEmpty() ? releases : withThisRelease(newer.bug()));
+    }
+
+    private Map<String, String> withThisRelease(String bug) {
+        Map<String, String> all = new TreeMap<>(releases);
+        all.put(bug, OrdealBuild.CURRENT.version());
+        return all;
+    }
+
+    /// The cells with the link to a bug's thread, and with the release that ran it.
+    String firstCells(String bug, String thread) {
+        return "[%s](%s) | %s".formatted(bug, thread, releases.getOrDefault(bug, "–"));
     }
 
     Optional<Result> of(RealBug bug) {
@@ -98,8 +122,8 @@ public record Board(
                 # Bugs of others that Ordeal reproduces
 
                 `./ordeal real-bugs` tests Ordeal against problems that others have reported or documented. It generates this page from the JSON
-                file next to it, which has the details of each run. A row and its control may come from different releases of Ordeal;
-                [the notes on these results](../inside/performance.md#reproduced-bugs) say which. See also [our own findings](our-findings.md).
+                file next to it, which has the details of each run. The column *Ordeal* has the release that ran the affected version; a control may be older.
+                See also [the notes on these results](../inside/performance.md#reproduced-bugs), and [our own findings](our-findings.md).
 
                 ## With chosen faults
 
@@ -107,8 +131,8 @@ public record Board(
                 means that we have not tested a fixed version. *Found* counts searches with different seeds, and *after* is the median and the longest
                 load until the violation. The *control* is a version or mode without the bug.
 
-                | row | problem | kind | affected | found | after | control | result of control |
-                |---|---|---|---|---|---:|---|---|
+                | row | Ordeal | problem | kind | affected | found | after | control | result of control |
+                |---|---|---|---|---|---|---:|---|---|
                 """);
         StringBuilder commands = new StringBuilder();
         for (RealBug bug : RealBugs.ALL) {
@@ -126,8 +150,8 @@ public record Board(
                 %s```
                 """
                         .formatted(machine, commands));
-        page.append(ExploredResult.section(explored));
-        page.append(ApplicationTable.section(explored));
+        page.append(ExploredResult.section(this));
+        page.append(ApplicationTable.section(this));
         return page.toString();
     }
 
@@ -137,11 +161,10 @@ public record Board(
                 : bug.bySeed().command();
     }
 
-    private static String row(RealBug bug, Result result) {
-        return "| [%s](%s) | %s | %s | %s | %s | %s |\n"
+    private String row(RealBug bug, Result result) {
+        return "| %s | %s | %s | %s | %s | %s |\n"
                 .formatted(
-                        bug.id(),
-                        bug.thread(),
+                        firstCells(bug.id(), bug.thread()),
                         bug.what(),
                         bug.kind().words(),
                         bug.red().system(),

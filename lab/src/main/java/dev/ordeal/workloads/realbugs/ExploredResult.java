@@ -70,7 +70,7 @@ public record ExploredResult(String bug, List<Hunt> faulty, @Nullable Hunt contr
     }
 
     /// The section of the page.
-    static String section(List<ExploredResult> results) {
+    static String section(Board board) {
         StringBuilder page =
                 new StringBuilder(
 """
@@ -83,12 +83,12 @@ search. Times are CPU seconds until the bug's symptom appeared, one for each see
 `./ordeal real-bugs --rows ID` runs one. Old versions of etcd, which conda-forge has, must be on the `PATH`, or in a directory such as
 `DIR/etcd-3.4.16/bin` with `--programs DIR`.
 
-| row | problem | affected | found after | control | found in control | other violations |
-|---|---|---|---|---|---|---|
+| row | Ordeal | problem | affected | found after | control | found in control | other violations |
+|---|---|---|---|---|---|---|---|
 """);
         for (ExploredBug bug : ExploredBug.OF_STORES) {
             ExploredResult result =
-                    results.stream()
+                    board.explored().stream()
                             .filter(known -> known.bug.equals(bug.id()))
                             .findFirst()
                             .orElse(null);
@@ -96,10 +96,9 @@ search. Times are CPU seconds until the bug's symptom appeared, one for each see
                 continue;
             }
             page.append(
-                    "| [%s](%s) | %s | %s | %s | %s | %s | %s |\n"
+                    "| %s | %s | %s | %s | %s | %s | %s |\n"
                             .formatted(
-                                    bug.id(),
-                                    bug.thread(),
+                                    board.firstCells(bug.id(), bug.thread()),
                                     bug.what(),
                                     bug.faulty(),
                                     result.faultyText(),

@@ -49,7 +49,10 @@ final class ApplicationBugsTest {
 
         assertThat(
                         ApplicationTable.section(
-                                List.of(new ExploredResult("ioredis-800", List.of(miss), find))))
+                                new Board("this machine", List.of())
+                                        .withExplored(
+                                                new ExploredResult(
+                                                        "ioredis-800", List.of(miss), find))))
                 .contains("| 4.16.0 | not found in 90 s, 7 tries (3 without a verdict) |")
                 .contains("| 4.16.1 | **ALARM** after 20 s, 1 try | 1 |")
                 .contains("| 5.8.3 | not searched | 5.9.0 | not searched |");

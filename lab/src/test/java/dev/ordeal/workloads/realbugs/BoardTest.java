@@ -3,6 +3,7 @@ package dev.ordeal.workloads.realbugs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.results.record.OrdealBuild;
 import dev.ordeal.workloads.cli.Main;
 import dev.ordeal.workloads.plan.RunSpec;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,6 +97,16 @@ final class BoardTest {
         Result green = new Result(BUG.id(), "2026-12-19", null, QUIET, null);
         assertThat(new Board("this machine", List.of()).with(red).with(green).results())
                 .containsExactly(new Result(BUG.id(), "2026-12-19", ALARM, QUIET, null));
+    }
+
+    @Test
+    void aRowNamesTheReleaseThatRanItsAffectedVersion() {
+        Board earlier = new Board("this machine", List.of(), List.of(), Map.of(BUG.id(), "0.3.0"));
+
+        assertThat(earlier.with(new Result(BUG.id(), "", null, QUIET, null)).page())
+                .contains(") | 0.3.0 |");
+        assertThat(earlier.with(new Result(BUG.id(), "", ALARM, null, null)).page())
+                .contains(") | %s |".formatted(OrdealBuild.CURRENT.version()));
     }
 
     @Test
