@@ -88,13 +88,15 @@ public final class BankProof {
             return false;
         }
         Set<Integer> shown = Arrays.stream(window).boxed().collect(Collectors.toSet());
-        int wrong = wrongWithin(history, all, shown, budget.part(STEPS_FOR_WINDOW));
-        if (wrong < 0) {
-            wrong =
-                    new BankProof(history, budget)
-                            .firstWrong(all, start.known() ? withoutZeros(start.amounts()) : null);
+        // Without the earlier operations, a later read of the window may be the first wrong one.
+        int wrongInWindow = wrongWithin(history, all, shown, budget.part(STEPS_FOR_WINDOW));
+        if (isShownWithItsTransfers(wrongInWindow, history, all, shown)) {
+            return true;
         }
-        return shown.contains(wrong) && showsTransfersBefore(wrong, history, all, shown);
+        int wrong =
+                new BankProof(history, budget)
+                        .firstWrong(all, start.known() ? withoutZeros(start.amounts()) : null);
+        return isShownWithItsTransfers(wrong, history, all, shown);
     }
 
     private static boolean precedes(History history, int one, int other) {
@@ -120,8 +122,11 @@ public final class BankProof {
         }
     }
 
-    private static boolean showsTransfersBefore(
+    private static boolean isShownWithItsTransfers(
             int wrong, History history, List<Integer> all, Set<Integer> shown) {
+        if (!shown.contains(wrong)) {
+            return false;
+        }
         int good =
                 shown.stream()
                         .filter(i -> history.f(i).equals("read") && precedes(history, i, wrong))

@@ -260,4 +260,31 @@ class CountersAndBanksTest {
                 .rejects(
                         new int[] {301, 303}, new int[] {302, 303}, new int[] {298, 299, 300, 301});
     }
+
+    /// The second read is stale, which only the first transfer shows. The slow read is wrong in any case, but returns later.
+    @Test
+    void aProofThatNeedsEarlierTransfersHoldsBesideALaterWrongRead() {
+        HistoryBuilder builder = new HistoryBuilder();
+        AtomicLong clock = new AtomicLong();
+        Map<String, Long> stale = Map.of("a", 1L, "b", 2L, "c", 2L);
+        call(builder, clock, "transfer", Map.of("from", "a", "to", "b", "amount", 1L), null);
+        for (String process : List.of("first", "slow")) {
+            builder.invoke(
+                    clock.incrementAndGet(),
+                    process,
+                    "read",
+                    null,
+                    new Result.Value(null),
+                    null,
+                    null);
+        }
+        call(builder, clock, "transfer", Map.of("from", "b", "to", "c", "amount", 1L), null);
+        builder.ok(clock.incrementAndGet(), "first", new Result.Value(stale));
+        call(builder, clock, "read", null, stale);
+        builder.ok(clock.incrementAndGet(), "slow", new Result.Value(Map.of("a", 2L)));
+        Bank bank = (Bank) model("bank" + BALANCES);
+
+        assertThat(BankProof.holds(builder.build(), bank, new int[] {1, 2, 3, 4}, budget()))
+                .isTrue();
+    }
 }
