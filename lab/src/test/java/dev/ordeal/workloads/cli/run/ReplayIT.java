@@ -57,6 +57,7 @@ final class ReplayIT {
     }
 
     /// The plan has one strike of each kind. So the load lasts until both were effective, however long a node takes to restart.
+    /// A replay keeps its rate, so that must be low enough for cold JVMs on a busy machine.
     private void isFollowedBy(String cluster) throws IOException {
         String to = results.toString();
         String[] simulated = {
@@ -68,6 +69,8 @@ final class ReplayIT {
             "3",
             "--time",
             "6s",
+            "--rate",
+            "30",
             "--seed",
             "4",
             "--faults",
