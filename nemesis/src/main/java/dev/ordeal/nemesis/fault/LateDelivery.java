@@ -9,7 +9,7 @@ import java.util.Set;
 /// `network:late`: a share of the messages between nodes arrives late, so that messages on other connections overtake them.
 @Internal
 public record LateDelivery() implements OwnFault {
-    public static final int MAX_PERCENT = 30;
+    private static final int MAX_PERCENT = 30;
 
     /// From a fraction of a usual failover to several. A search measures the failover, and sets its own.
     private static final long MIN_NANOS = 20_000_000;

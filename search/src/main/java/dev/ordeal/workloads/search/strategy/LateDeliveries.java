@@ -6,7 +6,6 @@ import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
-import dev.ordeal.nemesis.fault.LateDelivery;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.search.Rng;
 import java.util.List;
@@ -52,7 +51,7 @@ record LateDeliveries() implements FaultStrategy {
                         : "";
         long percent =
                 kind.isEmpty()
-                        ? rng.logBetween(1, LateDelivery.MAX_PERCENT)
+                        ? rng.logBetween(Weights.LATE_MIN_PERCENT, Weights.LATE_MAX_PERCENT)
                         : rng.logBetween(Weights.LATE_MIN_PERCENT_OF_ONE_KIND, 100);
         long election = window.electionNanos();
         return new Injection.Late(

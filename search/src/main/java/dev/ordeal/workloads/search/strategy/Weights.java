@@ -138,6 +138,11 @@ public final class Weights {
     public static final int LATE_MIN_PERCENT_OF_ONE_KIND = 15;
     public static final int LATE_ON_ALL_LINKS_PERCENT = 75;
 
+    /// Of all kinds of message. From about a third on, the late heartbeats alone cause one election after another.
+    public static final int LATE_MIN_PERCENT = 5;
+
+    public static final int LATE_MAX_PERCENT = 60;
+
     // ApplicationPlanner
     public static final int APPLICATION_CUTS_RESET_PERCENT = 60;
     public static final int PATIENT_CLIENTS_PERCENT = 80;
