@@ -72,13 +72,14 @@ class CoreVerifierTest {
                 .isPresent();
     }
 
+    /// No sum of even amounts is 7, but that count lies within the bounds of the counter, so only all orders could show it.
     @Test
     void whatItCannotTryItDoesNotConfirm() {
         StringBuilder script = new StringBuilder();
         for (int i = 0; i < 40; i++) {
-            script.append("p%s add - %s 0..90 ok%n".formatted(i, 1L << i));
+            script.append("p%s add - %s 0..90 ok%n".formatted(i, 2L << i));
         }
-        script.append("p50 read - 100..110 ok 7");
+        script.append("p50 read - 50..110 ok 7");
         int[] all = IntStream.range(0, 41).toArray();
 
         assertThat(
