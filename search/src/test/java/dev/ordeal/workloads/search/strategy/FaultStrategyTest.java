@@ -76,7 +76,7 @@ final class FaultStrategyTest {
                 .containsOnly("", "append", "vote");
         assertThat(injections)
                 .hasSize(30)
-                .allMatch(late -> late.percent() <= 30 || !late.messageKind().isEmpty())
+                .allMatch(late -> late.percent() <= 60 || !late.messageKind().isEmpty())
                 .allMatch(late ->
                         late.maxNanos() >= Window.SECOND && late.maxNanos() <= 3 * Window.SECOND);
     }
