@@ -47,6 +47,10 @@ final class Leaders {
     /// Whether a leader has answered with a text. Until then the status or the exit code alone counts as yes.
     private volatile boolean answersWithText;
 
+    /// Whether only one node answered successfully, with a text that we do not understand, such as `PONG`. The status or the exit code
+    /// then tells the leader from the others.
+    private volatile boolean onlyLeadersSucceed;
+
     private volatile boolean hasRecognizedLeader;
     private volatile boolean isForOldPlan;
 
@@ -98,6 +102,9 @@ final class Leaders {
                 bareOnes.note(node.id(), answer.orElse("").strip(), System.nanoTime());
             }
         }
+        if (answer.isEmpty()) {
+            unclearSinceNanos.remove(node.id());
+        }
         // Reading the clock advances it in a simulation, which would change the run of an old plan.
         return answer.map(text -> read(text, node, isForOldPlan ? 0 : System.nanoTime()))
                 .orElse(new LeaderAnswer(Meaning.DOES_NOT_LEAD, 0));
@@ -120,13 +127,23 @@ final class Leaders {
                 isForOldPlan
                         ? LeaderFormat.readForOldPlan(text, node, identities)
                         : format.read(text, node, identities);
+        boolean isMistake = isMistake(said.meaning(), node.id(), nowNanos);
+        if (said.meaning() == Meaning.UNCLEAR && format.result().isEmpty()) {
+            if (isMistake && unclearSinceNanos.size() == 1) {
+                onlyLeadersSucceed = true;
+            }
+            if (onlyLeadersSucceed) {
+                hasRecognizedLeader = true;
+                return new LeaderAnswer(Meaning.LEADS, said.term());
+            }
+        }
         if (said.meaning() == Meaning.LEADS) {
             hasRecognizedLeader = true;
             if (!text.startsWith("{")) {
                 answersWithText = true;
             }
         }
-        if (isMistake(said.meaning(), node.id(), nowNanos)) {
+        if (isMistake) {
             String advice =
                     format.result().isEmpty()
                             ? "it must say who leads, such as {\"leader\": \"%s\"}. If another field does, write  leader: {%s: …, result: /POINTER}"

@@ -135,11 +135,31 @@ final class LeadersTest {
     void aValueThatNeverNamesANodeIsQuoted() {
         Leaders leaders = leaders();
         assertThat(leads(leaders, "{\"leader\": 77}")).isFalse();
+        leaders.read("{\"leader\": 77}", otherNode(), 0);
 
         assertThatExceptionOfType(ClusterException.class)
                 .isThrownBy(() ->
                         leaders.read("{\"leader\": 77}", TemplateTest.placement(), WAIT.toNanos()))
                 .withMessageContaining("{\"leader\": 77}");
+    }
+
+    private static Placement otherNode() {
+        Placement n2 = TemplateTest.placement();
+        return new Placement(
+                N1, n2.members(), n2.addresses(), n2.listen(), n2.directory(), null, false, false);
+    }
+
+    @Test
+    void anUnknownTextIsAYesIfNoOtherNodeAnswersSuccessfully() {
+        Leaders leaders = leaders();
+        assertThat(leads(leaders, "PONG")).isFalse();
+
+        assertThat(leaders.read("PONG", TemplateTest.placement(), WAIT.toNanos()).meaning())
+                .isEqualTo(LeaderAnswer.Meaning.LEADS);
+        assertThat(leaders.read("PONG", otherNode(), WAIT.toNanos()).meaning())
+                .as("the next leader")
+                .isEqualTo(LeaderAnswer.Meaning.LEADS);
+        assertThat(leads(leaders, "follower")).isFalse();
     }
 
     @Test
