@@ -105,7 +105,7 @@ final class ExploreIT {
         assertThat(out.toString())
                 .contains(
                         "it answered nothing with the drawn latencies",
-                        "it tested too little",
+                        "too few operations succeeded",
                         " 0 failed");
     }
 
