@@ -30,6 +30,8 @@ var (
 	bootstrap  = flag.Bool("bootstrap", false, "start a new cluster with this node as its only member")
 	localReads = flag.Bool("local-reads", false, "answer reads from the local state, which may lag")
 	earlyAck   = flag.Bool("early-ack", false, "a bug: acknowledge writes before they are committed")
+
+	fastHeartbeats = flag.Bool("fast-heartbeats", false, "a bug of the library: handle heartbeats beside the main loop")
 )
 
 const timeout = time.Second
@@ -172,6 +174,18 @@ func route(path string, handler func(http.ResponseWriter, *http.Request) respons
 	})
 }
 
+// serialHeartbeats turns off the library's fast path, which handles a heartbeat beside the main loop. A deposed
+// leader can then give its own entries the new term, and the logs diverge: github.com/hashicorp/raft/issues/695.
+type serialHeartbeats struct {
+	*raft.NetworkTransport
+}
+
+func (t serialHeartbeats) SetHeartbeatHandler(handler func(raft.RPC)) {
+	if *fastHeartbeats {
+		t.NetworkTransport.SetHeartbeatHandler(handler)
+	}
+}
+
 func startRaft(state *machine) *raft.Raft {
 	snapshots, err := raft.NewFileSnapshotStore(*data, 2, os.Stderr)
 	check(err)
@@ -190,7 +204,7 @@ func startRaft(state *machine) *raft.Raft {
 	config.LogLevel = "INFO"
 	config.HeartbeatTimeout = timeout / 2
 	config.ElectionTimeout = timeout / 2
-	node, err := raft.NewRaft(config, state, disk, disk, snapshots, transport)
+	node, err := raft.NewRaft(config, state, disk, disk, snapshots, serialHeartbeats{transport})
 	check(err)
 
 	// The library logs a new leader without its term. It calls this filter during the change of role.
