@@ -51,8 +51,11 @@ public final class DataLoss {
     private final long fromNanos;
     private final Map<String, Change> lastChanges = new LinkedHashMap<>();
 
-    /// Keys on which a change was never made or answered. It might explain the loss.
+    /// Keys on which a change was neither made nor answered. It might explain the loss.
     private final Set<String> doubtful = new HashSet<>();
+
+    /// Keys with an unanswered delete. It may take effect at any time, so no history can show that they were lost.
+    private final Set<String> maybeDeleted = new HashSet<>();
 
     private Kind pending;
 
@@ -73,12 +76,22 @@ public final class DataLoss {
         if (!operation.reads()) {
             doubtful.addAll(keys(operation));
         }
+        noteUnanswered(operation);
+    }
+
+    private void noteUnanswered(Operation operation) {
+        if (operation.f().equals(Operation.DELETE)) {
+            maybeDeleted.add(operation.requiredKey());
+        }
     }
 
     /// Applies an operation, perhaps after the loss.
     Completion apply(Operation operation, long nowNanos, boolean isAnswered) {
         if (pending == Kind.NONE) {
             return states.apply(operation, nowNanos);
+        }
+        if (!isAnswered) {
+            noteUnanswered(operation);
         }
         if (isAnswered
                 && nowNanos >= fromNanos
@@ -129,7 +142,7 @@ public final class DataLoss {
         lastChanges.entrySet().stream()
                 .filter(last -> last.getValue().isCertain && last.getValue().atNanos < MINUTE_NANOS)
                 .map(Map.Entry::getKey)
-                .filter(states.byKey::containsKey)
+                .filter(key -> states.byKey.containsKey(key) && !maybeDeleted.contains(key))
                 .max(
                         Comparator.comparing((String key) -> !doubtful.contains(key))
                                 .thenComparingInt(key -> states.list(key).size()))
