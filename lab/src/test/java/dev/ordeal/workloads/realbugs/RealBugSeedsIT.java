@@ -27,7 +27,9 @@ final class RealBugSeedsIT {
             Map.ofEntries(
                     entry("zookeeper-4925", "stale read of set"),
                     entry("jgroups-raft-208", "stale read"),
-                    entry("jgroups-raft-resend", "no read was answered"),
+                    entry(
+                            "jgroups-raft-resend",
+                            "after the last fault was healed, the wait for the first successful read took"),
                     entry("jgroups-raft-isolated-leader", "stale read"),
                     entry("hazelcast-ids", "duplicate id"),
                     entry("hazelcast-lock", "two holders"),
