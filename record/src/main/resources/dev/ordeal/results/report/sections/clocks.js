@@ -1,5 +1,5 @@
 (body, offsets, { svg, color, widthOf, at, span, withTip, fresh, redraws, scale, violations, axis, timePanel }) => {
-  const ROW = 56, TOP = 18, MIN_LABELLED_WIDTH = 6;
+  const ROW = 56, TOP = 18, MAX_LABELS = 40;
   const stage = timePanel(body, [[null, "what each fault added: ahead above the line, behind below it; repeated jumps are drawn as a slope"]]);
   const nodes = [...new Set(offsets.map((offset) => offset.node))].sort();
   const greatest = Math.max(1, ...offsets.map((offset) => Math.abs(offset.lastNanos)));
@@ -13,11 +13,13 @@
       picture.append(svg("text", { x: x.left - 10, y: zero + 4, "text-anchor": "end", "font-size": 12.5, "font-weight": 650 }, node));
       plot.append(svg("line", { x1: x.left, x2: x.right, y1: zero, y2: zero, stroke: color("line") }));
       let labelEnd = -Infinity;
-      for (const offset of offsets.filter((each) => each.node === node)) {
+      const ofNode = offsets.filter((each) => each.node === node);
+      const hasRoomForLabels = ofNode.filter((each) => x(each.toNanos) >= x.left && x(each.fromNanos) <= x.right).length <= MAX_LABELS;
+      for (const offset of ofNode) {
         const left = x(offset.fromNanos), right = x(offset.toNanos), isBehind = offset.lastNanos < 0;
         const label = (isBehind ? "−" : "+") + span(Math.abs(offset.lastNanos));
         const shape = svg("g", {}, svg("path", { d: `M${left},${zero} V${y(offset.firstNanos)} L${right},${y(offset.lastNanos)} V${zero}`, fill: color("other"), "fill-opacity": 0.25, stroke: color("other"), "stroke-width": 1.5 }));
-        if (right - left >= MIN_LABELLED_WIDTH && right - widthOf(label, 11.5) > labelEnd) {
+        if (hasRoomForLabels && right - widthOf(label, 11.5) > labelEnd) {
           shape.append(svg("text", { class: "small", x: right, y: zero + (isBehind ? -4 : 13), "text-anchor": "end" }, label));
           labelEnd = right + 6;
         }
