@@ -52,6 +52,7 @@ final class LoggedFacts {
     private long replayableIndex = -1;
 
     private @Nullable ObjectNode lastReplayed;
+    private long highestIndex = -1;
     private int incarnation;
     private boolean lifeHasTerm;
     private long runningNanos;
@@ -100,7 +101,7 @@ final class LoggedFacts {
         if (lifeHasTerm) {
             add(fact(runningNanos).put("event", "stopped"));
         }
-        replayableIndex = entries.keySet().stream().reduce(-1L, Math::max);
+        replayableIndex = highestIndex;
         lifeHasTerm = false;
         incarnation++;
     }
@@ -133,6 +134,7 @@ final class LoggedFacts {
     private void noteEntry(ObjectNode fact, ObjectNode entry) {
         long index = entry.path("index").asLong();
         lastIndex = index;
+        highestIndex = Math.max(highestIndex, index);
         String text = entry.toString();
         boolean isRepeated = text.equals(entries.put(index, text));
         if (isRepeated && index <= replayableIndex) {
