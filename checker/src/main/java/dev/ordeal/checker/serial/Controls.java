@@ -4,7 +4,8 @@ import dev.ordeal.checker.serial.KeyHistory.Actor;
 import dev.ordeal.checker.serial.KeyHistory.Answer;
 import dev.ordeal.checker.serial.KeyHistory.Sent;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,11 +64,12 @@ record Controls(
                                 .allMatch(field -> field.isExcusedBy(excused)));
     }
 
-    private static Set<Actor> succeeded(KeyHistory episode) {
+    /// How often each request has succeeded: the two may be exact copies.
+    private static Map<Actor, Long> succeeded(KeyHistory episode) {
         return Stream.of(episode.first(), episode.second())
                 .filter(Sent::isDone)
                 .map(Sent::actor)
-                .collect(Collectors.toSet());
+                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
     }
 
     /// A late job may see newer data, or merge with the next job. But it must not duplicate a row, or put back a value that the later
