@@ -60,6 +60,17 @@ record Pair(
         return !isRace() && !isRetry();
     }
 
+    /// Whether its preparation has more than the earlier steps of its own flows.
+    boolean isOnUsedKey() {
+        return preparation.stream()
+                .anyMatch(sent -> !isEarlierStep(sent, a) && !isEarlierStep(sent, b));
+    }
+
+    private static boolean isEarlierStep(Actor step, Actor later) {
+        return step.request().operation().equals(later.request().operation())
+                && step.request().step() < later.request().step();
+    }
+
     /// The fields in which it may differ from its references.
     List<String> acceptedBy(SerialCheck check) {
         return Stream.of(SerialCheck.ALL_PAIRS, name, name + variant.suffix())

@@ -212,8 +212,10 @@ final class PairJudge {
     }
 
     /// Why a match would prove nothing. A sequel may undo what a request has changed, and a read need not change anything.
+    /// On a used key, one of the two may have nothing left to change.
     private Optional<String> whyUnseen() {
-        if (!pair.sequel().isEmpty()) {
+        if (!pair.sequel().isEmpty()
+                || (pair.isOnUsedKey() && (isSeen(pair.a()) || isSeen(pair.b())))) {
             return Optional.empty();
         }
         Optional<Actor> unseen =

@@ -60,6 +60,7 @@ final class Pairings {
     private List<Interference> onUsedKeys() {
         Set<Set<List<?>>> raced = new HashSet<>();
         rivals.forEach(a -> rivals.forEach(b -> raced.add(paths(a, b))));
+        Set<Set<List<?>>> racedWhileIdle = new HashSet<>();
         List<Interference> all = new ArrayList<>();
         for (UsedKey key : survey.usedKeys()) {
             String detail = "after " + key.changedBy().name();
@@ -75,6 +76,11 @@ final class Pairings {
                             && a.conflictsWith(b)
                             && raced.add(paths(a, b))) {
                         all.addAll(races(pairing(a, b).withDetail(detail), a, b, isLikely(a, b)));
+                    }
+                }
+                for (Surveyed idle : key.idle()) {
+                    if (changesData(a) && racedWhileIdle.add(paths(a, idle))) {
+                        all.addAll(racesWithIdle(a, idle, detail));
                     }
                 }
             }
@@ -152,11 +158,52 @@ final class Pairings {
         Pairing pairing = pairing(a, b);
         List<Interference> races = new ArrayList<>(races(pairing, a, b, isLikely(a, b)));
         races.addAll(withWarmCache(pairing, a, b));
+        races.addAll(withEnablerHeld(a, b));
+        races.addAll(withEnablerHeld(b, a));
         sequels(a, b)
                 .forEach(sequel ->
                         races.addAll(
                                 races(pairing.followedBy(sequel), a, b, a.changesSameReadAs(b))));
         return races;
+    }
+
+    /// On a new key, where the second request is idle until the first has run.
+    private List<Interference> withEnablerHeld(Surveyed enabler, Surveyed idle) {
+        return enabler.enabling().isEmpty() && idle.enablers().contains(enabler.request())
+                ? whileHalfDone(pairing(enabler, idle.after(List.of())), enabler, idle)
+                : List.of();
+    }
+
+    /// A request may be idle on a used key because it writes what is there already. It can then still overwrite the work of another one.
+    private List<Interference> racesWithIdle(Surveyed active, Surveyed idle, String detail) {
+        Pairing pairing = pairing(active, idle).withDetail(detail);
+        List<Interference> races = new ArrayList<>();
+        rivals.stream()
+                .filter(working ->
+                        working.request().equals(idle.request())
+                                && survey.isSeen(working)
+                                && active.conflictsWith(working))
+                .forEach(working -> {
+                    races.addAll(whileHalfDone(pairing, active, working));
+                    if (idle.sample().effect().isDone() && idle.trace().writes()) {
+                        races(pairing, active, idle, false).stream()
+                                .filter(Interference::hitsB)
+                                .forEach(races::add);
+                    }
+                });
+        return races;
+    }
+
+    /// Holds only the first request of a pairing, if it has several effects. One of them may put an idle rival to work too early.
+    ///
+    /// @param rival with the path that it takes where it works
+    private List<Interference> whileHalfDone(Pairing pairing, Surveyed held, Surveyed rival) {
+        // A later step of a flow cannot be sent if an earlier one is refused.
+        return held.trace().crashes().isEmpty() || rival.request().step() > 1
+                ? List.of()
+                : races(pairing, held, rival, false).stream()
+                        .filter(race -> !race.hitsB())
+                        .toList();
     }
 
     private Pairing pairing(Surveyed a, Surveyed b) {

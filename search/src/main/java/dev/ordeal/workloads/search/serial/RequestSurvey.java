@@ -52,6 +52,11 @@ final class RequestSurvey {
             return sample.effect().changedReads();
         }
 
+        /// The same, after other requests than those that put it to work.
+        Surveyed after(List<Episode.Request> earlier) {
+            return new Surveyed(request, sample, enablers, earlier);
+        }
+
         boolean changesSameReadAs(Surveyed other) {
             return !Collections.disjoint(changedReads(), other.changedReads());
         }
@@ -68,7 +73,8 @@ final class RequestSurvey {
     /// A key that one request has changed.
     ///
     /// @param requests those that work on it, with their paths there
-    record UsedKey(Request changedBy, List<Surveyed> requests) {}
+    /// @param idle those that are refused or change nothing on it, with their paths there
+    record UsedKey(Request changedBy, List<Surveyed> requests, List<Surveyed> idle) {}
 
     /// A request that is traced after another one.
     private record Probe(Surveyed earlier, Request request) {
@@ -319,23 +325,30 @@ final class RequestSurvey {
 
     /// The keys on which the requests have been traced so far.
     List<UsedKey> usedKeys() {
-        return followedWriters.stream()
-                .map(writer ->
-                        new UsedKey(
-                                writer.request,
-                                rivals().stream()
-                                        .flatMap(one -> after(writer, one).stream())
-                                        .toList()))
-                .toList();
+        return followedWriters.stream().map(this::keyChangedBy).toList();
     }
 
-    /// A request with the path that it takes after another one; empty if it does not work there.
+    private UsedKey keyChangedBy(Surveyed writer) {
+        List<Surveyed> traced =
+                rivals().stream().flatMap(one -> after(writer, one).stream()).toList();
+        return new UsedKey(
+                writer.request,
+                traced.stream().filter(one -> works(one.request, one.sample)).toList(),
+                traced.stream().filter(RequestSurvey::isIdle).toList());
+    }
+
+    /// Whether it is refused, or certainly changes nothing.
+    private static boolean isIdle(Surveyed one) {
+        return !works(one.request, one.sample)
+                && (!one.sample.effect().isDone() || one.sample.effect().doubt().isEmpty());
+    }
+
+    /// A request with the path that it takes after another one; empty if it was not traced there.
     private Optional<Surveyed> after(Surveyed writer, Surveyed one) {
         boolean isUnaffected =
                 one.enabling.isEmpty() && !one.equals(writer) && !one.conflictsWith(writer);
         return Optional.ofNullable(samplesOnUsedKeys.get(new Probe(writer, one.request).names()))
                 .or(() -> Optional.of(one.sample).filter(sample -> isUnaffected))
-                .filter(sample -> works(one.request, sample))
                 .map(sample -> new Surveyed(one.request, sample, one.enablers, enabling(writer)));
     }
 

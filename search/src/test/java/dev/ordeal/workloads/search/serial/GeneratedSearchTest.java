@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class GeneratedSearchTest {
     private static final int SEEDS =
             Integer.getInteger("ordeal.services", Boolean.getBoolean("ordeal.nightly") ? 500 : 25);
+
+    /// Rare kinds of service. In the first three, a request races on a key on which it is idle by itself. In the last, both copies of a
+    /// request with a job succeed, and leave the data that one would.
+    private static final int[] RARE_SEEDS = {108, 319, 423, 804};
 
     private static final String DESCRIPTION =
             """
@@ -57,7 +62,8 @@ final class GeneratedSearchTest {
         Set<String> everWrong = new TreeSet<>();
         Set<String> onlyOnUsedKeys = new TreeSet<>();
         int passed = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed :
+                IntStream.concat(IntStream.range(0, SEEDS), IntStream.of(RARE_SEEDS)).toArray()) {
             TinyService service = TinyService.of(seed);
             Set<String> wrong = new BruteForce(service, List.of()).wrong();
             Set<String> onUsedKeys = BruteForce.wrongOnUsedKeys(service);
