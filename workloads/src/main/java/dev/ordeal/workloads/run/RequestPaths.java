@@ -8,11 +8,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Chooses the sequences of operations that [KeyScripts] sends to a key after opening it. Each operation is once the last of a path, after
-/// those before it in the description. One that changes something is also sent after itself.
+/// those before it in the description. If it fails there, it is tried on a new key, and then after all the others. One that changes
+/// something is also sent after itself.
 final class RequestPaths {
     private final SerialCheck comparison;
     private final boolean isLegacy;
+
+    /// Those that have not failed at their place in the description.
     private final List<String> operations = new ArrayList<>();
+
+    private final List<String> displaced = new ArrayList<>();
+    private final Set<List<String>> failedPaths = new HashSet<>();
     private final Set<String> unrepeatable = new HashSet<>();
 
     /// @param isLegacy for the plans up to format 8, which repeat nothing, and end a path with a read only if it is the last operation
@@ -28,19 +34,31 @@ final class RequestPaths {
 
     List<List<String>> all() {
         List<List<String>> paths = new ArrayList<>();
-        List<List<String>> repetitions = new ArrayList<>();
         for (int length = 1; length <= operations.size(); length++) {
             List<String> path = List.copyOf(operations.subList(0, length));
-            String last = path.getLast();
-            if (!isLegacy || changes(last) || length == operations.size()) {
+            if (!isLegacy || changes(path.getLast()) || length == operations.size()) {
                 paths.add(path);
             }
-            if (!isLegacy && changes(last) && !unrepeatable.contains(last)) {
-                repetitions.add(Stream.concat(path.stream(), Stream.of(last)).toList());
-            }
         }
-        paths.addAll(repetitions);
-        return paths;
+        if (isLegacy) {
+            return paths;
+        }
+        for (String operation : displaced) {
+            Stream.of(List.of(operation), followedBy(operations, operation))
+                    .filter(path -> !failedPaths.contains(path))
+                    .findFirst()
+                    .ifPresent(paths::add);
+        }
+        Stream<List<String>> repetitions =
+                paths.stream()
+                        .filter(path ->
+                                changes(path.getLast()) && !unrepeatable.contains(path.getLast()))
+                        .map(path -> followedBy(path, path.getLast()));
+        return Stream.concat(paths.stream(), repetitions).toList();
+    }
+
+    private static List<String> followedBy(List<String> path, String operation) {
+        return Stream.concat(path.stream(), Stream.of(operation)).toList();
     }
 
     private boolean changes(String operation) {
@@ -48,15 +66,24 @@ final class RequestPaths {
                 .anyMatch(request -> request.operation().equals(operation) && !request.reads());
     }
 
-    /// Leaves the last operation of a path out from now on, because it has failed there. Returns whether any path changes.
-    boolean drop(List<String> path) {
+    /// Avoids a path from now on, because its last operation has failed. Returns whether that is new.
+    ///
+    /// @param sent begins with the operations that open the key
+    boolean drop(List<String> sent) {
+        List<String> path = sent.stream().dropWhile(comparison.starts()::contains).toList();
         String last = path.getLast();
-        return path.indexOf(last) < path.size() - 1
-                ? unrepeatable.add(last)
-                : operations.remove(last);
+        if (path.indexOf(last) < path.size() - 1) {
+            return unrepeatable.add(last);
+        }
+        boolean wasInOrder = operations.remove(last);
+        if (wasInOrder) {
+            displaced.add(last);
+        }
+        return failedPaths.add(path) || wasInOrder;
     }
 
     void dropAll() {
         operations.clear();
+        displaced.clear();
     }
 }
