@@ -72,13 +72,14 @@ public record Partitions(Map<String, List<String>> byTable) {
     }
 
     private String inTable(String field) {
-        return byTable.values().stream()
-                .flatMap(List::stream)
-                .filter(partition -> Field.isWithin(field, RowsRead.pathOf(partition)))
-                .findFirst()
-                .map(partition ->
-                        RowsRead.pathOf(tableOf(partition))
-                                + field.substring(RowsRead.pathOf(partition).length()))
-                .orElse(field);
+        for (Map.Entry<String, List<String>> table : byTable.entrySet()) {
+            for (String partition : table.getValue()) {
+                String path = RowsRead.pathOf(partition);
+                if (Field.isWithin(field, path)) {
+                    return RowsRead.pathOf(table.getKey()) + field.substring(path.length());
+                }
+            }
+        }
+        return field;
     }
 }
