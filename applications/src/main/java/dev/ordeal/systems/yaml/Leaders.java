@@ -128,14 +128,9 @@ final class Leaders {
                         ? LeaderFormat.readForOldPlan(text, node, identities)
                         : format.read(text, node, identities);
         boolean isMistake = isMistake(said.meaning(), node.id(), nowNanos);
-        if (said.meaning() == Meaning.UNCLEAR && format.result().isEmpty()) {
-            if (isMistake && unclearSinceNanos.size() == 1) {
-                onlyLeadersSucceed = true;
-            }
-            if (onlyLeadersSucceed) {
-                hasRecognizedLeader = true;
-                return new LeaderAnswer(Meaning.LEADS, said.term());
-            }
+        if (said.meaning() == Meaning.UNCLEAR && isSuccessEnough(isMistake)) {
+            hasRecognizedLeader = true;
+            return new LeaderAnswer(Meaning.LEADS, said.term());
         }
         if (said.meaning() == Meaning.LEADS) {
             hasRecognizedLeader = true;
@@ -155,6 +150,14 @@ final class Leaders {
                             .formatted(node.id(), shortened(text), advice));
         }
         return said;
+    }
+
+    /// Whether a successful answer means yes although its text is unclear. It does once a single node has given such answers for long.
+    private boolean isSuccessEnough(boolean hasBeenUnclearForLong) {
+        if (hasBeenUnclearForLong && unclearSinceNanos.size() == 1 && format.result().isEmpty()) {
+            onlyLeadersSucceed = true;
+        }
+        return onlyLeadersSucceed;
     }
 
     /// Once the description has found a leader, an odd answer only means that this node does not lead.
