@@ -31,10 +31,7 @@ Debian's PostgreSQL or a JDK. With `--install VERSION` it only installs that ver
         StringBuilder page = new StringBuilder(INTRODUCTION);
         for (ExploredBug bug : ApplicationBugs.ALL) {
             ExploredResult result =
-                    board.explored().stream()
-                            .filter(stored -> stored.bug().equals(bug.id()))
-                            .findFirst()
-                            .orElse(new ExploredResult(bug.id(), List.of(), null));
+                    board.of(bug).orElse(new ExploredResult(bug.id(), List.of(), null));
             Release control = Objects.requireNonNull(bug.control());
             List<Hunt> controlHunts = Stream.ofNullable(result.control()).toList();
             page.append(

@@ -114,6 +114,10 @@ public record Board(
         return results.stream().filter(result -> result.bug().equals(bug.id())).findFirst();
     }
 
+    Optional<ExploredResult> of(ExploredBug bug) {
+        return explored.stream().filter(result -> result.bug().equals(bug.id())).findFirst();
+    }
+
     /// The board as a page in Markdown.
     public String page() {
         StringBuilder page = new StringBuilder();

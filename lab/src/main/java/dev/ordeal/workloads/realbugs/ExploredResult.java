@@ -87,11 +87,7 @@ search. Times are CPU seconds until the bug's symptom appeared, one for each see
 |---|---|---|---|---|---|---|---|
 """);
         for (ExploredBug bug : ExploredBug.OF_STORES) {
-            ExploredResult result =
-                    board.explored().stream()
-                            .filter(known -> known.bug.equals(bug.id()))
-                            .findFirst()
-                            .orElse(null);
+            ExploredResult result = board.of(bug).orElse(null);
             if (result == null) {
                 continue;
             }
