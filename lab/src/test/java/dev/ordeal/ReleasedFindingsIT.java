@@ -1,44 +1,29 @@
 package dev.ordeal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.ordeal.virtual.kernel.Requirements;
-import dev.ordeal.virtual.kernel.host.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A user upgrades from `d66cbbef`, whose ids named neither the site of a crash nor the service that must fail.
 @Tag("nightly")
-final class ReleasedFindingsIT {
+final class ReleasedFindingsIT extends StoredProjectTests {
     private static final String OLD_CRASH = "9ad5f2f295";
     private static final String OLD_LOSS = "143b25097a";
 
-    @TempDir private Path directory;
-
-    private Path project() {
-        return directory.resolve("project");
+    ReleasedFindingsIT() {
+        super("d66cbbef");
     }
 
     private String ordeal(String bugs, String arguments) throws IOException, InterruptedException {
         Files.writeString(project().resolve("bugs"), bugs);
-        return NewJvm.ordeal(project(), List.of(arguments.split(" ")));
-    }
-
-    @BeforeEach
-    void copyTheProject() throws IOException {
-        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
-        FileTrees.copy(
-                Path.of("src/test/resources/released/d66cbbef/programs"), project(), file -> false);
+        return ordeal(arguments);
     }
 
     @ParameterizedTest

@@ -1,41 +1,20 @@
 package dev.ordeal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.ordeal.virtual.kernel.Requirements;
-import dev.ordeal.virtual.kernel.host.FileTrees;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// A user upgrades from `e8cdd63f`, with a night, its journal and corpus, a regression file, and two shards. The stored files lack the
 /// pages, the logs, and the fingerprints of programs outside the project.
 @Tag("nightly")
-final class ReleasedNightIT {
+final class ReleasedNightIT extends StoredProjectTests {
     private static final String LOST_UPDATE = "bd632c0e34";
     private static final String VIOLATED_RUN = "night/runs/20270103-003358-likes-operations-hold";
     private static final String VALID_RUN = "night/runs/20270103-003405-counter-partition+kill";
 
-    @TempDir private Path directory;
-
-    private Path project() {
-        return directory.resolve("project");
-    }
-
-    private String ordeal(String arguments) throws IOException, InterruptedException {
-        return NewJvm.ordeal(project(), List.of(arguments.split(" ")));
-    }
-
-    @BeforeEach
-    void copyTheProject() throws IOException {
-        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
-        FileTrees.copy(
-                Path.of("src/test/resources/released/e8cdd63f/programs"), project(), file -> false);
+    ReleasedNightIT() {
+        super("e8cdd63f");
     }
 
     @Test

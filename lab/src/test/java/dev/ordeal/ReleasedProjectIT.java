@@ -1,23 +1,16 @@
 package dev.ordeal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.ordeal.virtual.kernel.Requirements;
-import dev.ordeal.virtual.kernel.host.FileTrees;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A user upgrades from `365a9e97`, and keeps the examples of that release and the results that it stored.
 @Tag("nightly")
-final class ReleasedProjectIT {
+final class ReleasedProjectIT extends StoredProjectTests {
     /// The search in `suite.yaml`, without its system.
     static final String SEARCH =
             "explore register --faults partition:one --pace 2s,100ms --nodes 3 --clients 9 --keys 1 --rate 30 --time 3s --timeout 400ms --shrink 0s";
@@ -25,21 +18,8 @@ final class ReleasedProjectIT {
     /// The seed that the stored night gave that search.
     static final long SEED = 2026120100000001L;
 
-    @TempDir private Path directory;
-
-    private Path project() {
-        return directory.resolve("project");
-    }
-
-    private String ordeal(String arguments) throws IOException, InterruptedException {
-        return NewJvm.ordeal(project(), List.of(arguments.split(" ")));
-    }
-
-    @BeforeEach
-    void copyTheProject() throws IOException {
-        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
-        FileTrees.copy(
-                Path.of("src/test/resources/released/365a9e97/programs"), project(), file -> false);
+    ReleasedProjectIT() {
+        super("365a9e97");
     }
 
     @ParameterizedTest

@@ -1,42 +1,23 @@
 package dev.ordeal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.ordeal.virtual.kernel.Requirements;
-import dev.ordeal.virtual.kernel.host.FileTrees;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// A user upgrades from `2361dd8d`, with a finding of the serial check, its journal, and a night. The stored files lack the pages, and
 /// the fingerprints of programs outside the project.
 @Tag("nightly")
-final class ReleasedSerialFindingIT {
+final class ReleasedSerialFindingIT extends StoredProjectTests {
     private static final String LOST_UPDATE = "e138ca49d3";
     private static final String STALE_LEASE = "1a178641f2";
     private static final String RUN = "runs/20270101-151911-likes-operations-hold";
 
-    @TempDir private Path directory;
-
-    private Path project() {
-        return directory.resolve("project");
-    }
-
-    private String ordeal(String arguments) throws IOException, InterruptedException {
-        return NewJvm.ordeal(project(), List.of(arguments.split(" ")));
-    }
-
-    @BeforeEach
-    void copyTheProject() throws IOException {
-        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
-        FileTrees.copy(
-                Path.of("src/test/resources/released/2361dd8d/programs"), project(), file -> false);
+    ReleasedSerialFindingIT() {
+        super("2361dd8d");
     }
 
     @Test

@@ -1,0 +1,40 @@
+package dev.ordeal;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.ordeal.virtual.kernel.Requirements;
+import dev.ordeal.virtual.kernel.host.FileTrees;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Gives each test its own copy of the programs and results that a release has stored, and runs today's Ordeal in it.
+abstract class StoredProjectTests {
+    private final String release;
+
+    @TempDir private Path directory;
+
+    /// @param release its commit, which names its folder in `released`
+    StoredProjectTests(String release) {
+        this.release = release;
+    }
+
+    final Path project() {
+        return directory.resolve("project");
+    }
+
+    final String ordeal(String arguments) throws IOException, InterruptedException {
+        return NewJvm.ordeal(project(), List.of(arguments.split(" ")));
+    }
+
+    @BeforeEach
+    final void copyTheProject() throws IOException {
+        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+        FileTrees.copy(
+                Path.of("src/test/resources/released", release, "programs"),
+                project(),
+                file -> false);
+    }
+}
