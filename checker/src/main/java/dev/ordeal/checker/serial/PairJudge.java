@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Judges all episodes of one pair, and decides whether an anomaly is certain enough to be a violation.
 final class PairJudge {
@@ -23,6 +24,7 @@ final class PairJudge {
     private final SerialCheck check;
     private final Pair pair;
     private final References references;
+    private final WholeFlows.@Nullable Limit limit;
     private final Controls controls;
     private final HarmlessNumbers numbers;
     private final List<String> accepted;
@@ -41,16 +43,19 @@ final class PairJudge {
 
     private record Seen(Anomaly anomaly, KeyHistory episode) {}
 
+    /// @param limit null unless only an earlier step of their flows refuses the second request
     /// @param routesOfStart the stubs that a restart alone calls
     PairJudge(
             SerialCheck check,
             Pair pair,
             References references,
+            WholeFlows.@Nullable Limit limit,
             Controls controls,
             List<String> routesOfStart) {
         this.check = check;
         this.pair = pair;
         this.references = references;
+        this.limit = limit;
         this.controls = controls;
         numbers = new HarmlessNumbers(pair, references);
         excused = new ArrayList<>(routesOfStart);
@@ -164,6 +169,7 @@ final class PairJudge {
                 .filter(wrong ->
                         !controls.explainByOrderOfJob(episode, fields)
                                 && !isCompletedLater(episode, fields))
+                .or(() -> limit == null ? Optional.empty() : limit.anomalyIn(episode, fields))
                 .or(() ->
                         !fields.contains(SerialCheck.SERVER_ERRORS) && hasErrorOfRace(episode)
                                 ? Optional.of(mismatch.serverError())

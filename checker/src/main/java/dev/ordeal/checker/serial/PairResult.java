@@ -3,7 +3,6 @@ package dev.ordeal.checker.serial;
 import dev.ordeal.checker.Judgement;
 import java.io.Serializable;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// What the episodes of one pair in one history have shown. An interrupted request and its retry are a pair too.
@@ -64,26 +63,6 @@ public record PairResult(
                 late,
                 notes,
                 accepted,
-                varying);
-    }
-
-    boolean hasAnomalyOn(String key) {
-        return anomalies.stream().anyMatch(anomaly -> anomaly.keys().contains(key));
-    }
-
-    /// Adds the anomalies of another comparison, whose keys then no longer count as matched, its notes, and what `accept` hides in it.
-    PairResult withAnomaliesOf(PairResult other, UnaryOperator<Anomaly> reworded) {
-        return new PairResult(
-                pair,
-                keys,
-                matched.stream().filter(key -> !other.hasAnomalyOn(key)).toList(),
-                missed,
-                Stream.concat(anomalies.stream(), other.anomalies.stream().map(reworded)).toList(),
-                doubt,
-                noise,
-                late,
-                Stream.concat(notes.stream(), other.notes.stream()).distinct().toList(),
-                Stream.concat(accepted.stream(), other.accepted.stream().map(reworded)).toList(),
                 varying);
     }
 

@@ -82,44 +82,30 @@ public final class SerialHistory {
                     pair.name(), tested.stream().map(KeyHistory::key).toList(), unusable.get());
         }
         References learned = learned(pair, serial, tested, alsoIgnored);
-        PairResult result =
-                new PairJudge(
-                                check,
+        Optional<WholeFlows.Limit> limit =
+                WholeFlows.of(pair, tested.getFirst(), references)
+                        .filter(flows -> WholeFlows.areUnchecked(pair, learned))
+                        .map(flows ->
+                                new WholeFlows.Limit(
+                                        pair,
+                                        learned(
+                                                pair,
+                                                referencesOf(pair, flows),
+                                                tested,
+                                                alsoIgnored),
+                                        flows.refusedStep()));
+        return new PairJudge(
+                        check,
+                        pair,
+                        learned,
+                        limit.orElse(null),
+                        new Controls(
                                 pair,
                                 learned,
-                                new Controls(
-                                        pair,
-                                        learned,
-                                        withRequestsOf(pair, Purpose.CONTROL),
-                                        withRequestsOf(pair, Purpose.JOB_ORDER)),
-                                pair.purpose().needsRecovery()
-                                        ? routesOfStart(learned, pair)
-                                        : List.of())
-                        .judge(tested);
-        return WholeFlows.of(pair, tested.getFirst(), references)
-                .filter(flows -> WholeFlows.areUnchecked(pair, learned))
-                .map(flows ->
-                        result.withAnomaliesOf(
-                                beyondLimit(pair, flows, tested, alsoIgnored, result),
-                                anomaly -> flows.explained(anomaly, pair)))
-                .orElse(result);
-    }
-
-    /// Judges the tests in which both requests succeeded, unless the serial orders of the two steps have already shown an anomaly in them.
-    private PairResult beyondLimit(
-            Pair pair,
-            WholeFlows flows,
-            List<KeyHistory> tested,
-            List<String> alsoIgnored,
-            PairResult ofSteps) {
-        References whole = learned(pair, referencesOf(pair, flows), tested, alsoIgnored);
-        Controls controls = new Controls(pair, whole, flows.controls(), List.of());
-        return new PairJudge(check, pair, whole, controls, List.of())
-                .judge(
-                        tested.stream()
-                                .filter(test -> test.first().isDone() && test.second().isDone())
-                                .filter(test -> !ofSteps.hasAnomalyOn(test.key()))
-                                .toList());
+                                withRequestsOf(pair, Purpose.CONTROL),
+                                withRequestsOf(pair, Purpose.JOB_ORDER)),
+                        pair.purpose().needsRecovery() ? routesOfStart(learned, pair) : List.of())
+                .judge(tested);
     }
 
     private Map<List<Actor>, List<KeyHistory>> referencesOf(Pair pair, WholeFlows flows) {

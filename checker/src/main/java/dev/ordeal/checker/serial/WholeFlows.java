@@ -98,24 +98,33 @@ record WholeFlows(Map<List<Actor>, List<KeyHistory>> references, String refusedS
                 });
     }
 
-    /// They stand in for the controls, whose flows overlap like those of the tests.
-    List<KeyHistory> controls() {
-        return references.values().stream().flatMap(List::stream).toList();
-    }
+    /// The serial orders of a pair whose steps are [unchecked][#areUnchecked], for the races in which both succeed.
+    ///
+    /// @param references with the whole flows in place of the two orders of the steps
+    record Limit(Pair pair, References references, String refusedStep) {
+        /// @param excused the fields that may differ
+        Optional<Anomaly> anomalyIn(KeyHistory race, List<String> excused) {
+            return race.first().isDone() && race.second().isDone()
+                    ? new Mismatch(pair, references, race, race.rounds().getLast(), excused)
+                            .anomaly()
+                            .map(this::explained)
+                    : Optional.empty();
+        }
 
-    /// The same anomaly in words that speak of the flows.
-    Anomaly explained(Anomaly anomaly, Pair pair) {
-        String flow = pair.a().request().operation();
-        Anomaly.Contradiction ofSteps = Objects.requireNonNull(anomaly.contradiction());
-        return anomaly.explainedBy(
-                List.of(
-                        "%1$s A, then %1$s B".formatted(flow),
-                        "%1$s B, then %1$s A".formatted(flow),
-                        anomaly.headings().getLast()),
-                new Anomaly.Contradiction(
-                        "%s. Only %s checks that limit, and both had passed it"
-                                .formatted(ofSteps.words(), refusedStep),
-                        ofSteps.elements(),
-                        /* isShownByBothOrders= */ false));
+        /// The same anomaly in words that speak of the flows.
+        private Anomaly explained(Anomaly anomaly) {
+            String flow = pair.a().request().operation();
+            Anomaly.Contradiction ofSteps = Objects.requireNonNull(anomaly.contradiction());
+            return anomaly.explainedBy(
+                    List.of(
+                            "%1$s A, then %1$s B".formatted(flow),
+                            "%1$s B, then %1$s A".formatted(flow),
+                            anomaly.headings().getLast()),
+                    new Anomaly.Contradiction(
+                            "%s. Only %s checks that limit, and both had passed it"
+                                    .formatted(ofSteps.words(), refusedStep),
+                            ofSteps.elements(),
+                            /* isShownByBothOrders= */ false));
+        }
     }
 }

@@ -78,6 +78,8 @@ final class WholeFlowsTest {
             begin("a1 b1");
             send("a2", () -> send("b2", () -> {}));
             log.end(Purpose.RACE, true, this::read);
+            begin("a1 b1 a2 b2");
+            log.end(Purpose.CONTROL, true, this::read);
         }
         List<Request> steps =
                 List.of(
