@@ -93,7 +93,7 @@ record RivalWorkers(Step.Name write, boolean areThreads) implements Serializable
                 .filter(write -> !polls.contains(write))
                 .findFirst()
                 .map(write ->
-                        "its jobs did not finish while only one node of %s ran, so they were not compared one at a time"
+                        "its jobs may not finish while only one node of %s runs, so they were not compared one at a time"
                                 .formatted(write.service()));
     }
 }
