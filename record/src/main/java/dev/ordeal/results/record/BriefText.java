@@ -19,11 +19,13 @@ public final class BriefText {
             Pattern.compile("('[^']*')|\\b[A-Za-z_]\\w*\\.(?=[A-Za-z_*])");
     private static final Pattern CLAUSE =
             Pattern.compile(
-                    "(?i) (?=(from|where|set|values|on conflict|on duplicate|order by|returning|for (no key )?(update|share))\\b)");
+                    "(?i) (?=(from|where|set|values|on conflict|on duplicate|order by|returning|for (no key )?(update|share))\\b)"
+                            + "|(?<=\\)) (?=(select|insert|update|delete)\\b)");
     private static final Pattern LOCATION =
             Pattern.compile("^(201[^\\[]*)\\[Location: [^]]*] (?=[{])");
     private static final Pattern SEVERAL_TABLES =
-            Pattern.compile("(?i) join |\\(select .* from .* where | from \\w+( as)?( \\w+)?, ");
+            Pattern.compile(
+                    "(?i)^with |^update .* from |^delete .* using | join |\\(select .* from .* where | from \\w+( as)?( \\w+)?, ");
     private static final Pattern COLUMNS = Pattern.compile("(?i)^select (.*?) from ");
     private static final String HIDDEN = "\0";
     private static final int MIN_ELIDED_COLUMNS = 20;

@@ -24,6 +24,17 @@ final class BriefTextTest {
     }
 
     @Test
+    void aStatementAfterWithKeepsItsVerbAndItsQualifiers() {
+        assertThat(
+                        BriefText.ofSql(
+                                "WITH next AS (SELECT id FROM job WHERE state = 'new' ORDER BY created LIMIT 1 FOR UPDATE SKIP LOCKED)"
+                                        + " UPDATE job j SET state = 'active' FROM next WHERE j.id = next.id",
+                                100))
+                .isEqualTo(
+                        "WITH next AS (SELECT id FROM job WHERE …) UPDATE job j SET state = 'active' FROM next WHERE j.id = next.id");
+    }
+
+    @Test
     void aShortenedStatementIsWellFormed() {
         String statement =
                 "SELECT (SELECT max(s.n) FROM seat s WHERE s.event = e.id) AS last_seat, e.name FROM event e JOIN hall h ON h.id = e.hall"
