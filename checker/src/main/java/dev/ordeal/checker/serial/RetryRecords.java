@@ -18,10 +18,10 @@ final class RetryRecords {
             Pattern.compile(
                     "(?i)(num_?)?(attempts?|retry|retries|tries|executions?|errors?)(_?(count|made|number))?");
 
-    /// What else a failed attempt leaves in the row of its job.
+    /// What else a failed attempt leaves in the row of its job. In `output`, pg-boss keeps the error or the return value of the last one.
     private static final Pattern REMAINS =
             Pattern.compile(
-                    "(?i)(last_?)?(errors?|exception|backtrace)(_\\w+)?|(attempted|locked)_?by(_?id)?|worker(_?id)?|lock_?version");
+                    "(?i)(last_?)?(errors?|exception|backtrace)(_\\w+)?|(attempted|locked)_?by(_?id)?|worker(_?id)?|lock_?version|output");
 
     /// The tables in which a queue lists each attempt, or its running workers.
     private static final Pattern HISTORY =

@@ -833,6 +833,17 @@ final class SerialCheckTest {
         assertThat(afterFault(1, read.apply(attempts, count)).hasPassed()).isEqualTo(passes);
     }
 
+    @ParameterizedTest
+    @CsvSource({"output, 2, true", "output, 1, false", "total, 2, false"})
+    void theOutputOfAJobMayDifferOnlyIfItRanAgain(String column, long attempts, boolean passes) {
+        BiFunction<Long, Long, Reply> read =
+                (tried, value) ->
+                        new Reply(200, Map.of("job", Map.of("attempts", tried, column, value)));
+        serial = done -> read.apply((long) done, (long) done);
+
+        assertThat(afterFault(1, read.apply(attempts, 7L)).hasPassed()).isEqualTo(passes);
+    }
+
     @Test
     void aLateEffectAtAStubBelongsToTheKeyThatItNames() {
         stubs = List.of("charges");
