@@ -82,10 +82,6 @@ public final class EventCatalog {
                 List.of(ofDisk, ofDisk, ofDisk, sends, sends, sends, lines, lines, answers), rng);
     }
 
-    Optional<String> message(Rng rng) {
-        return from(List.of(sends, sends, sends, sends, answers), rng);
-    }
-
     Optional<String> ofDisk(Rng rng) {
         return from(List.of(ofDisk), rng);
     }

@@ -19,7 +19,7 @@ public interface FaultStrategy {
                     new Blackouts(),
                     new BareQuorums(),
                     new RollingAbsences(),
-                    new Delays(),
+                    new StarvedThreads(),
                     new LateDeliveries(),
                     new OutsideFailures());
 

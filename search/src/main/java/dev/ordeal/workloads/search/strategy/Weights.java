@@ -29,7 +29,7 @@ public final class Weights {
 
     // FaultStrategy
     public static final int ANOTHER_STRATEGY_PERCENT = 30;
-    public static final int LATE_BESIDE_OTHERS_PERCENT = 25;
+    public static final int LATE_BESIDE_OTHERS_PERCENT = 35;
     public static final int CHORES_PERCENT = 40;
     public static final int EACH_CHORE_PERCENT = 70;
 
@@ -95,7 +95,7 @@ public final class Weights {
 
     // Blackouts
     public static final int BLACKOUTS_OF_SINGLE_NODE = 14;
-    public static final int BLACKOUTS = 2;
+    public static final int BLACKOUTS = 4;
 
     // BareQuorums
     public static final int BARE_QUORUMS = 12;
@@ -126,13 +126,12 @@ public final class Weights {
     // OutsideFailures
     public static final int OUTSIDE_FAILURES = 12;
 
-    // Delays
-    public static final int DELAYS = 2;
-    public static final int DELAY_MESSAGE_PERCENT = 50;
+    // StarvedThreads
+    public static final int STARVED_THREADS = 1;
     public static final int STARVE_AT_DISK_EVENT_PERCENT = 70;
 
     // LateDeliveries
-    public static final int LATE_DELIVERIES = 6;
+    public static final int LATE_DELIVERIES = 5;
     public static final int LATE_WHOLE_WINDOW_PERCENT = 50;
     public static final int LATE_ONE_KIND_PERCENT = 50;
     public static final int LATE_MIN_PERCENT_OF_ONE_KIND = 15;

@@ -83,7 +83,14 @@ final class GuidedPlansTest {
         }
         assertThat(kinds)
                 .contains(
-                        "partition", "swizzle", "kill", "pause", "power", "starve", "hold", "chore")
+                        "partition",
+                        "swizzle",
+                        "kill",
+                        "pause",
+                        "power",
+                        "starve",
+                        "network",
+                        "chore")
                 .doesNotContain("clock");
     }
 
