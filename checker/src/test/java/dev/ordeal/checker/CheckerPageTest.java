@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Compiles and runs the program of `docs/reference/checker.md`. No other module is on the class path here.
+@Tag("landing")
 final class CheckerPageTest {
     private static final Pattern PROGRAM_AND_OUTPUT =
             Pattern.compile("(?s)```java (\\S+)\n(.*?)```.*?```text\n(.*?)```");

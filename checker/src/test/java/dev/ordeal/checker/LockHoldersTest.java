@@ -15,8 +15,10 @@ import dev.ordeal.checker.model.OperationKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("landing")
 final class LockHoldersTest {
     private static Verdict check(String script) {
         return new LockHolders(Script.history(script), Bounds.defaults().start()).check().verdict();

@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Has examples of each verdict, and compares the check with a search of all orders that follows the claim's definition.
+@Tag("landing")
 final class StaleReadsCheckTest {
     private static final int HISTORIES = Integer.getInteger("ordeal.histories", 3_000);
     private static final int FINAL_TIME = 40;

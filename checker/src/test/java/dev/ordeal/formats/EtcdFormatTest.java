@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Histories in the form of etcd's `operations.json`, and what the model `etcd` says about them.
+@Tag("landing")
 class EtcdFormatTest {
     @TempDir Path folder;
     private int time;

@@ -14,12 +14,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// For each model and format, one answer decides the verdict. So no reader and no model can drop it unnoticed.
+@Tag("landing")
 class PlantedViolationsTest {
     /// The check, its operations [as a test records them][Recorded#of], and a right and a wrong answer in place of `?`.
     private static final String EXAMPLES =

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests client programs of a few lines of shell, correct and wrong ones.
 @Timeout(60)
+@Tag("landing")
 final class ClientProgramTest {
     private static final Duration WAIT = Duration.ofSeconds(20);
     private static final Duration SHORT = Duration.ofMillis(300);

@@ -43,6 +43,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Bodies, redirects, kept URLs, pages, polling and GraphQL against a server on loopback. Its prepared responses are
 /// `STATUS BODY|HEADER|HEADER`, with one character for each byte.
+@Tag("landing")
 final class RequestsTest {
     private static final String SERVICES =
             """

@@ -12,9 +12,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Records of one node across its restarts, in order.
+@Tag("landing")
 class MembershipRulesTest {
     private static final String CUT_OFF =
             "a configuration is in force as long as its entry is in the log";

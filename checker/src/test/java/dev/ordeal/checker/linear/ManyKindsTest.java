@@ -13,10 +13,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// With many kinds of call, the search asks candidates later and forgets calls. Histories that brute force can decide are too short
 /// for that.
+@Tag("landing")
 final class ManyKindsTest {
     private static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e", "f");
     private static final int CLIENTS = 4;

@@ -18,10 +18,12 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The check on small services that a seed generates. Each reads a document, changes it and writes it back, with or without a lock, and has
 /// its own noise: ids, times, orders of lists, a random choice among few values, and a background job.
+@Tag("landing")
 final class GeneratedServicesTest {
     private static final int SEEDS = 30;
 

@@ -18,9 +18,11 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The sentences about two requests `a` and `b`. A test states what the read returns after each sequence of them.
+@Tag("landing")
 final class HeadlineTest {
     private static final List<String> SEQUENCES = List.of("", "a", "b", "ab", "ba", "aa");
     private static final Pattern SENTENCE =

@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import picocli.CommandLine;
 
 /// Tests the command line with the laboratory: its commands, and our service as the tested system. The expected help texts are
 /// resources beside this class; `-Drewrite` writes them again. Review the difference.
+@Tag("landing")
 final class LaboratoryCommandLineTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("landing")
 final class BoundedMatcherTest {
     private final List<String> unchecked = new ArrayList<>();
     private final BoundedMatcher matcher = new BoundedMatcher(Runnable::run, unchecked::add);

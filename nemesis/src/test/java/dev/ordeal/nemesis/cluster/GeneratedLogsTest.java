@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Holds the rules against the logs of generated stores, each with its own habits of logging.
+@Tag("landing")
 final class GeneratedLogsTest {
     @TempDir Path folder;
 

@@ -19,11 +19,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Compares the search with all permutations of small random histories.
+@Tag("landing")
 final class PrecedenceSearchTest {
     private static final int HISTORIES = Boolean.getBoolean("ordeal.nightly") ? 5_000 : 150;
 

@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// S1.10: the timing diagram of a run, as text.
+@Tag("landing")
 final class TimingTableTest {
     private static final long MS = 1_000_000;
     private static final long ORIGIN = 7_000 * MS;

@@ -40,6 +40,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Spoils the test of a store whose bug a normal run finds, and expects that it is never valid. The same store without
 /// the bug must be valid under a sound test, however oddly it behaves.
+@Tag("landing")
 final class SabotageTest {
     private static final long SECOND = ToyStore.SECOND;
     private static final String FAULTS = "partition:leader,kill:leader,clock";

@@ -29,8 +29,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("landing")
 final class SettlingReadsTest {
     private static final NodeId FOLLOWER = new NodeId("n3");
 

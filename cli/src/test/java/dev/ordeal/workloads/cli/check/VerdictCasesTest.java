@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// `ordeal check` gives each history of `suites/cases` the verdict that its row expects.
+@Tag("landing")
 final class VerdictCasesTest {
     private static final Path CASES = Path.of(System.getProperty("ordeal.home"), "suites/cases");
     private static final Map<Integer, String> OUTCOMES =

@@ -31,10 +31,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The tries of a search without episodes.
+@Tag("landing")
 final class ApplicationPlannerTest {
     private static final Set<Space.Part> CROWDS = Set.of(Space.Part.CLIENTS);
     private static final List<Site> SITES =

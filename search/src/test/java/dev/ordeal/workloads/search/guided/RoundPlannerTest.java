@@ -24,8 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("landing")
 final class RoundPlannerTest {
     private static final StartCost EXPENSIVE = new StartCost(13_000, 2_000, List.of());
 
