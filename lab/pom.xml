@@ -210,7 +210,6 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <silent>true</silent>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>

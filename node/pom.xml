@@ -96,7 +96,6 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <silent>true</silent>
               <outputDirectory>${project.build.directory}/image/lib</outputDirectory>
             </configuration>
           </execution>
