@@ -356,11 +356,12 @@ final class ScreenAudit {
                                 && call(part[1]).isOk()
                                 && !run.hasApplied("command", call(part[1]).command()));
         lines.add(
-                "<time> +<node> during #<n>: +<text>(?:, then <n>|; then <text>)?",
+                "<time> +<node> during #<n>: +<text>(?:, then (?:applied index )?<n>|; then <text>)?",
                 part -> {
                     Call call = call(part[3]);
+                    String role = part[4].replaceFirst(", applied index \\d+$", "");
                     String later =
-                            part[5].isEmpty() ? part[4] : part[4].replaceFirst("\\d+$", part[5]);
+                            part[5].isEmpty() ? part[4] : role + ", applied index " + part[5];
                     return call.isBy(part[2])
                             && isTime(part[1], call.invoked())
                             && isState(part[4], part[2], call.invoked())
