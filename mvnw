@@ -32,6 +32,9 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
+# Ordeal's addition to the wrapper. On an older default JVM, Maven would start and warm up a new javac for each module.
+if [ -z "${JAVA_HOME-}" ] && newest_jdk=$("$(dirname "$0")/.ci/newest-jdk" 2>/dev/null); then export JAVA_HOME="$newest_jdk"; fi
+
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
 case "$(uname)" in
