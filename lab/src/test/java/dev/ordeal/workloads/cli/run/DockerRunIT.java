@@ -65,6 +65,8 @@ final class DockerRunIT {
                                 "300",
                                 "--keys",
                                 "3",
+                                "--faults",
+                                "partition:one",
                                 "--bug",
                                 "follower-read"))
                 .as(out + "\n" + err)

@@ -120,7 +120,7 @@ final class RunIT {
                 .containsPattern("clock: \\d+ of \\d+ effective");
     }
 
-    /// With this bug, followers answer reads, and these are often stale on fast and on slow machines.
+    /// With this bug, followers answer reads. The partition makes them stale, whatever the speed of the machine.
     @Test
     void plantedBugIsReportedAsOneJsonObjectWithEvidence() throws IOException {
         int code =
@@ -140,6 +140,8 @@ final class RunIT {
                         "--json",
                         "--bug",
                         "follower-read",
+                        "--faults",
+                        "partition:one",
                         "--results",
                         results.toString());
         assertThat(code).as(out + "\n" + err).isEqualTo(1);
@@ -179,6 +181,8 @@ final class RunIT {
                         "7",
                         "--bug",
                         "follower-read",
+                        "--faults",
+                        "partition:one",
                         "--stop-on-violation",
                         "--results",
                         results.toString());
