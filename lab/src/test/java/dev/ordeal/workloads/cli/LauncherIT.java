@@ -168,6 +168,7 @@ final class LauncherIT {
         Path home = Files.createDirectories(folder.resolve("home"));
         Files.copy(Path.of("..", "ordeal"), home.resolve("ordeal"));
         copyFiles(Path.of("..").resolve(BIN), home.resolve(BIN));
+        Files.copy(Path.of("..", "dist/find-jdk.sh"), home.resolve("dist/find-jdk.sh"));
         return home;
     }
 
