@@ -132,7 +132,8 @@ services:
     depends_on: {sidecar: {condition: service_completed_successfully}}
     command: wget -qO- engine:8080 habits-tunnel-1 tunnel.habits_default
   seed: {image: box, command: "false"}
-  sick: {image: box, healthcheck: {test: "false", interval: 1s}}
+  # Its requests give the partitions something to cut.
+  sick: {image: box, command: sh -c 'while sleep 0.2; do wget -qO- store; done', healthcheck: {test: "false", interval: 1s}}
   web:
     image: box
     network_mode: host
@@ -214,7 +215,7 @@ services:
         StringBuilder parts =
                 new StringBuilder(
                         "services:\n  2%s: &part {image: box}\n".formatted("-long".repeat(14)));
-        for (int i = 0; i < 62; i++) {
+        for (int i = 0; i < 61; i++) {
             parts.append("  part%s: *part\n".formatted(i));
         }
         Files.writeString(project.resolve("parts.yaml"), parts);
@@ -229,6 +230,8 @@ services:
 include: [parts.yaml]
 services:
   web: {extends: {file: parts.yaml, service: part0}, command: serve wrong}
+  # Its requests give the partitions something to cut.
+  poller: {image: box, command: sh -c 'while sleep 0.2; do wget -qO- web; done'}
 """))
                 .endsWith("exit code 0");
     }
