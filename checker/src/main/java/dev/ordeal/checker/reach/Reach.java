@@ -133,7 +133,7 @@ public final class Reach {
         }
         if (strike.impact().traffic() == StrikeImpact.Traffic.IDLE) {
             return Optional.of(
-                    "the nodes sent nothing over its links: if they bypass the proxies of --cluster process, use --cluster netns; if they are idle, use longer faults (--pace)");
+                    "the nodes sent nothing over its links: if they rarely talk to each other, use longer faults (--pace), and if they never do, leave this fault out. If you use --cluster process, they may be bypassing its proxies: use --cluster netns");
         }
         boolean wereDown =
                 NEED_A_PROCESS.contains(strike.fault().kind())
@@ -233,11 +233,14 @@ public final class Reach {
         if (attempts(fault).anyMatch(Optional::isEmpty)) {
             return Optional.empty();
         }
-        // The strike that got furthest has the most telling reason.
+        // The most telling reason is the most frequent one among the strikes that got furthest.
+        List<Gap> reasons = attempts(fault).flatMap(Optional::stream).toList();
         Gap best =
-                attempts(fault)
-                        .flatMap(Optional::stream)
-                        .max(Comparator.comparing(Gap::cause))
+                reasons.stream()
+                        .max(
+                                Comparator.comparing(Gap::cause)
+                                        .thenComparingInt(
+                                                gap -> Collections.frequency(reasons, gap)))
                         .orElseGet(() -> new Gap(Gap.Cause.NOT_FELT, whyNotInjected(fault)));
         return Optional.of(new Gap(best.cause(), best.sentence(), fault));
     }

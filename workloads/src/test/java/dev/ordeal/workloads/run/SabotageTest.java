@@ -289,6 +289,18 @@ final class SabotageTest {
     }
 
     @Test
+    void theVerdictGivesTheReasonOfMostStrikes() {
+        for (long seed = 1; seed <= 2; seed++) {
+            assertUndecided(
+                    run(
+                            "partition",
+                            seed,
+                            Sabotage.LINKS_ARE_BYPASSED.spoil.andThen(store -> store.duds = 1)),
+                    Sabotage.LINKS_ARE_BYPASSED.reason);
+        }
+    }
+
+    @Test
     void lateMessagesNeedTrafficOnTheirLinks() {
         assertUndecided(
                 run("network:late", 2, Sabotage.LINKS_ARE_BYPASSED.spoil),
