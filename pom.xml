@@ -98,9 +98,7 @@
     <ordeal.test.jit>1</ordeal.test.jit>
     <!-- The launcher allows the same two kinds of access. JDK 21 has no option for Unsafe, but ignores the property. -->
     <ordeal.test.access>--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</ordeal.test.access>
-    <!-- The manifest of lab's jar names a second copy of each library, and Logback would warn that logback.xml is there twice. -->
-    <ordeal.test.logback>-Dlogback.statusListenerClass=ch.qos.logback.core.status.NopStatusListener</ordeal.test.logback>
-    <ordeal.test.jvm>-Xshare:auto -XX:+UseSerialGC -XX:TieredStopAtLevel=${ordeal.test.jit} ${ordeal.test.access} ${ordeal.test.logback}</ordeal.test.jvm>
+    <ordeal.test.jvm>-Xshare:auto -XX:+UseSerialGC -XX:TieredStopAtLevel=${ordeal.test.jit} ${ordeal.test.access}</ordeal.test.jvm>
   </properties>
 
   <dependencyManagement>

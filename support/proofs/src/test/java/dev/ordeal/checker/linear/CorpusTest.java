@@ -20,12 +20,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Judges recorded histories of real systems, with verdicts on which two independent checkers agree. The data belong to other
 /// projects. The system property `ordeal.corpus` names their folder; without it, this test is skipped.
+@Tag("landing")
 class CorpusTest {
     private record Case(Path file, Model<?> model, boolean valid) {}
 
