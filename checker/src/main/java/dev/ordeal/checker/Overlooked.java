@@ -65,7 +65,7 @@ final class Overlooked {
                 && !(model instanceof WatchedRegister)
                 && Versions.given(history)) {
             sentences.add(
-                    "answers came with versions, which the model ignores: revision-register and etcd judge them");
+                    "answers came with versions, which the model ignores: revision-register and etcd check them");
         }
         if (model instanceof EtcdStore) {
             IntStream.range(0, history.size())

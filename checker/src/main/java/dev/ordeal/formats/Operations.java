@@ -367,7 +367,7 @@ final class Operations {
             notes.add("fields that were not used: " + String.join(", ", unused));
         }
         if (conditional && !versioned) {
-            notes.add("a put names a version, which only --model versioned-put judges");
+            notes.add("a put names a version, which only --model versioned-put checks");
         }
         return notes;
     }

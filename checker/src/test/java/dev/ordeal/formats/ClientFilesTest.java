@@ -39,7 +39,7 @@ final class ClientFilesTest {
                 .extracting(Operation::process)
                 .containsExactly("1", "2", "1", "2");
         assertThat(history.notes())
-                .contains("2 files, each with clients of its own, were judged as one history");
+                .contains("2 files, each with clients of its own, were checked as one history");
     }
 
     @Test

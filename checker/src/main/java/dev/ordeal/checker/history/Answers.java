@@ -421,7 +421,7 @@ final class Answers {
             }
             if (row == Row.LOCK && denial == Denial.NOT_DONE) {
                 notes.add(
-                        "refusals of a lock were not judged, because a client may give up while it is free; --model lease-lock judges them");
+                        "refusals of a lock were not checked, because a client may give up while it is free; --model lease-lock checks them");
             }
         }
 

@@ -29,7 +29,7 @@ public final class Histories {
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     private static final String JEPSEN_BINARY =
-            "is Jepsen's own binary file: judge the history.edn beside it, or make one in the directory of the test: lein run -m clojure.main -e"
+            "is Jepsen's own binary file: check the history.edn beside it, or make one in the directory of the test: lein run -m clojure.main -e"
                     + " \"(require '[jepsen.store :as s]) (run! prn (:history (s/test -1)))\" > history.edn";
 
     /// What packed files begin with, read as text, and who packs so.
@@ -98,7 +98,7 @@ public final class Histories {
                 return joined.isEmpty()
                         ? history
                         : history.noted(
-                                "%s files, each with clients of its own, were judged as one history"
+                                "%s files, each with clients of its own, were checked as one history"
                                         .formatted(joined.size()));
             }
         } catch (IOException e) {

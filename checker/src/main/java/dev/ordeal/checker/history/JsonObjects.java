@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class JsonObjects {
     /// The message for a value that the JSON parser refuses.
     static final String TOO_LONG =
-            "a value is longer than 20,000,000 characters, or nested deeper than 500: judge a history with smaller values";
+            "a value is longer than 20,000,000 characters, or nested deeper than 500: check a history with smaller values";
 
     /// The beginning of the message for a number with an impossible exponent.
     public static final String NOT_COMPARABLE =

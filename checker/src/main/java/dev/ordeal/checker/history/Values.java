@@ -365,7 +365,7 @@ public final class Values {
         long needed = (long) at + length;
         if (needed > MAX_BYTES) {
             throw new IllegalStateException(
-                    "the values of this history take more than 2 GiB: judge it in parts");
+                    "the values of this history take more than 2 GiB: check it in parts");
         }
         if (needed > bytes.length) {
             long roomy = Math.max(needed, at + (at >> 1) + 64L);

@@ -40,7 +40,7 @@ final class Admission {
                         Descriptions.timed(history, i)
                                 + " has no value, without which the model "
                                 + model.name()
-                                + " cannot judge it");
+                                + " cannot check it");
             }
             if (history.observed(i) && !kind.refusalObserves()) {
                 throw new IllegalArgumentException(

@@ -63,7 +63,7 @@ final class EtcdRequests {
         boolean older = asked != 0 && asked != state.revision();
         if (older && whole.get("Range") != null) {
             throw new IllegalArgumentException(
-                    "a range of the older revision %s is asked for, which is judged only in etcd's own operations.json (--format etcd)"
+                    "a range of the older revision %s is asked for, which is checked only in etcd's own operations.json (--format etcd)"
                             .formatted(asked));
         }
         if (asked > state.revision() || (older && asked < state.compacted())) {

@@ -250,7 +250,7 @@ public record RunSummary(
             return ended.isEmpty()
                     ? without(facts, UNFINISHED, "the run is still in progress, or was killed")
                     : ended.equals(RecordDigests.COMPLETE)
-                            ? without(facts, UNFINISHED, "the record was not judged")
+                            ? without(facts, UNFINISHED, "the record was not checked")
                             : without(facts, FAILED, ended);
         } catch (IOException | RecordException e) {
             return without(facts, FAILED, "there is no verdict: " + message(e));

@@ -27,14 +27,14 @@ record Transactions(String name, String description, String writes) implements W
     static Transactions listAppend() {
         return new Transactions(
                 "list-append",
-                "transactions that append to lists and read them, judged by the isolation level that the system claims",
+                "transactions that append to lists and read them, checked against the isolation level that the system claims",
                 Operation.APPEND);
     }
 
     static Transactions registers() {
         return new Transactions(
                 "rw-register",
-                "transactions that write registers and read them, judged by the isolation level that the system claims",
+                "transactions that write registers and read them, checked against the isolation level that the system claims",
                 Step.WRITE);
     }
 

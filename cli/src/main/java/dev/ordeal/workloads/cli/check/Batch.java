@@ -103,7 +103,7 @@ final class Batch<R> implements AutoCloseable {
     private String progress() {
         String now = String.join(", ", new TreeSet<>(working.values()));
         long seconds = (System.nanoTime() - startNanos) / 1_000_000_000;
-        String counts = "%s of %s judged, %s s".formatted(done.get(), inputs.size(), seconds);
+        String counts = "%s of %s checked, %s s".formatted(done.get(), inputs.size(), seconds);
         String line = Printable.line(now.isEmpty() ? counts : counts + ": " + now);
         return line.length() < 80 ? line : line.substring(0, 78) + "…";
     }

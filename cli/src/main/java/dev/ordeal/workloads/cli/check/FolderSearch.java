@@ -42,7 +42,7 @@ final class FolderSearch {
             String named = String.join(", ", others.subList(0, Math.min(NAMED, others.size())));
             int more = others.size() - NAMED;
             String rest = more > 0 ? " and " + more + " more" : "";
-            left.accept(folder, "not judged, because no history was recognized: " + named + rest);
+            left.accept(folder, "not checked, because no history was recognized: " + named + rest);
         }
         return found;
     }

@@ -166,7 +166,7 @@ final class HistoryFiles implements Serializable {
     /// Why the files of a folder are not judged; empty if they are one history.
     Optional<String> doubt(Path folder) {
         String sentence =
-                "the files look like the clients of one history, but %s: add --join if they are, or name the files to judge each alone";
+                "the files look like the clients of one history, but %s: add --join if they are, or name the files to check each alone";
         return join ? Optional.empty() : ClientFiles.doubt(folder).map(sentence::formatted);
     }
 
@@ -249,7 +249,7 @@ final class HistoryFiles implements Serializable {
             history = history.withClockSkew(clockSkew.toNanos());
         }
         if (history.size() == 0) {
-            throw new HistoryFormatException(0, "has no operations: there is nothing to judge");
+            throw new HistoryFormatException(0, "has no operations: there is nothing to check");
         }
         return history;
     }

@@ -52,7 +52,7 @@ record Input(Path path, boolean run, long bytes) {
         if (files.size() > 1 && ClientFiles.mayBelongTogether(files)) {
             others.accept(
                     files.getFirst(),
-                    "this file and the next are judged separately, although they look like clients of one history: if they are, give each client its own number, name the files client-1, client-2, … and pass their directory with --join");
+                    "this file and the next are checked separately, although they look like clients of one history: if they are, give each client its own number, name the files client-1, client-2, … and pass their directory with --join");
         }
         return found;
     }

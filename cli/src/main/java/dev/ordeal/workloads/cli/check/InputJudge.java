@@ -187,11 +187,11 @@ record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, Pr
             error.put("path", path.toString()).put("error", problem).put("exitCode", code.number());
             say(out, error.toString());
         }
-        return notJudged(path, "not judged", problem, code);
+        return notJudged(path, "not checked", problem, code);
     }
 
     private Row interrupted(Path path) {
-        return undecided(path, "interrupted", "it was interrupted before it was judged");
+        return undecided(path, "interrupted", "it was interrupted before it was checked");
     }
 
     private Row undecided(Path path, String check, String why) {

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public record Rejudging(int judged, int left, List<Difference> differences) {
     public static final Rejudging NOTHING = new Rejudging(0, 0, List.of());
 
-    private static final String NONE = "not judged";
+    private static final String NONE = "not checked";
 
     public Rejudging {
         differences = List.copyOf(differences);
@@ -81,10 +81,10 @@ public record Rejudging(int judged, int left, List<Difference> differences) {
             return;
         }
         long runs = differences.stream().map(Difference::run).distinct().count();
-        String rest = left == 0 ? "" : String.format(Locale.ROOT, "; not judged: %,d", left);
+        String rest = left == 0 ? "" : String.format(Locale.ROOT, "; not checked: %,d", left);
         out.printf(
                 Locale.ROOT,
-                "runs judged again: %,d; with other verdicts: %,d%s%n",
+                "runs checked again: %,d; with other verdicts: %,d%s%n",
                 judged,
                 runs,
                 rest);

@@ -134,7 +134,7 @@ public final class TimingCommand extends OrdealCommand {
             boolean isJudged = Files.exists(run.verdict());
             String json = isJudged ? Files.readString(run.verdict()) : "{}";
             JsonNode verdict = new ObjectMapper().readTree(json);
-            String label = verdict.path("verdict").asText("not judged").toUpperCase(Locale.ROOT);
+            String label = verdict.path("verdict").asText("not checked").toUpperCase(Locale.ROOT);
             judged.row(name, label, verdict.path("sentence").asText());
         }
         judged.print(out, false);

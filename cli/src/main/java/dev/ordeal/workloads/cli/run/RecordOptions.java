@@ -129,7 +129,7 @@ final class RecordOptions {
             Adaptation adaptation,
             BiFunction<RunDirectory, JudgedRun, Optional<String>> note) {
         Session session = begin(scenario, repeat);
-        String what = ": the run up to now is judged within about 10 s";
+        String what = ": the run up to now is checked within about 10 s";
         // A simulated run has no handler: it is short, and the same seed must give the same run.
         boolean simulated = scenario.spec().cluster() == ClusterKind.SIM;
         Cancellation interrupt = new Cancellation();

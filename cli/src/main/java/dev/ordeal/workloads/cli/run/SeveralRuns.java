@@ -77,7 +77,7 @@ final class SeveralRuns implements Search.Listener<Run> {
     }
 
     private void carryOutHere(Seeds seeds, ClusterKind cluster) throws InterruptedException {
-        String what = ": the current run is judged within about 10 s, and no other one begins";
+        String what = ": the current run is checked within about 10 s, and no other one begins";
         Interrupt handler =
                 Interrupt.stopping(
                         what,

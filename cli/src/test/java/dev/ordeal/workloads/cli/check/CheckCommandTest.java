@@ -152,7 +152,7 @@ final class CheckCommandTest {
                 .isEqualTo(
                         "ordeal: "
                                 + folder
-                                + "/a: not judged, because no history was recognized: README.md, binary, verdict.json, verdicts.csv\n");
+                                + "/a: not checked, because no history was recognized: README.md, binary, verdict.json, verdicts.csv\n");
     }
 
     @Test
@@ -182,7 +182,7 @@ final class CheckCommandTest {
                 new byte[] {(byte) 0xFD, '7', 'z', 'X', 'Z', 0});
         file("a/all.zip", "PK\u0003\u0004");
         assertThat(check("@a", "--model", "register")).isEqualTo(254);
-        assertThat(out.toString()).endsWith("1 valid, 0 violated, 0 undecided, 1 not judged\n");
+        assertThat(out.toString()).endsWith("1 valid, 0 violated, 0 undecided, 1 not checked\n");
         assertThat(err.toString())
                 .contains("/history.edn.xz: is packed with xz, which is not supported")
                 .contains("recognized: all.zip\n");
@@ -195,7 +195,7 @@ final class CheckCommandTest {
         file("a/number.edn", "{:type :invoke :value " + "1".repeat(1_000_000) + "}");
         file("a/stale.jsonl", STALE);
         assertThat(check("@a", "--model", "register")).isEqualTo(1);
-        assertThat(out.toString()).endsWith("0 valid, 1 violated, 0 undecided, 2 not judged\n");
+        assertThat(out.toString()).endsWith("0 valid, 1 violated, 0 undecided, 2 not checked\n");
     }
 
     @Test
@@ -203,7 +203,7 @@ final class CheckCommandTest {
         file("a/good.jsonl", GOOD);
         file("a/empty.jsonl", "");
         assertThat(check("@a", "--model", "register")).isEqualTo(254);
-        assertThat(out.toString()).endsWith("1 valid, 0 violated, 0 undecided, 1 not judged\n");
+        assertThat(out.toString()).endsWith("1 valid, 0 violated, 0 undecided, 1 not checked\n");
         assertThat(err.toString()).contains("a/empty.jsonl: has no operations");
     }
 
@@ -213,7 +213,7 @@ final class CheckCommandTest {
             value = {
                 "missing            | there is no such file or directory",
                 "nothing/           | holds neither a run (a directory with spec.json) nor a history",
-                "empty              | has no operations: there is nothing to judge",
+                "empty              | has no operations: there is nothing to check",
                 "binary             | is binary, not a history: unpack it if it is compressed",
                 "prose              | line 1: looks like no known format: name it with --format",
                 "twice              | line 2: process 0 invokes read while its read",
@@ -250,7 +250,7 @@ final class CheckCommandTest {
                 .contains(problem);
         assertThat(check("@good", "@" + name, "@good", "--model", "register")).isEqualTo(254);
         assertThat(err.toString().lines()).singleElement().asString().contains(problem);
-        assertThat(out.toString()).endsWith("2 valid, 0 violated, 0 undecided, 1 not judged\n");
+        assertThat(out.toString()).endsWith("2 valid, 0 violated, 0 undecided, 1 not checked\n");
     }
 
     @Test
@@ -286,7 +286,7 @@ final class CheckCommandTest {
         file("empty", "");
         assertThat(check("@empty", "@stale", "@nowhere", "--model", "register")).isEqualTo(1);
         assertThat(err.toString().lines()).hasSize(2);
-        assertThat(out.toString()).endsWith("0 valid, 1 violated, 0 undecided, 2 not judged\n");
+        assertThat(out.toString()).endsWith("0 valid, 1 violated, 0 undecided, 2 not checked\n");
     }
 
     @Test

@@ -190,7 +190,7 @@ final class NightlyCommandTest {
                                 folder.toString()))
                 .isZero();
         assertThat(ordeal(again)).isZero();
-        assertThat(out.toString()).contains("runs judged again: 1; with other verdicts: 0");
+        assertThat(out.toString()).contains("runs checked again: 1; with other verdicts: 0");
 
         Path verdict = folder.resolve("latest/verdict.json");
         String stored = Files.readString(verdict);

@@ -62,13 +62,13 @@ final class TimingCommandTest {
                     0.007  LEADER t1
 
                 """;
-        String row = "%-" + (name.length() + " (2)".length()) + "s  %-10s  %s";
+        String row = "%-" + (name.length() + " (2)".length()) + "s  %-11s  %s";
         String summary =
                 Stream.of(
                                 row.formatted("Run", "Verdict", ""),
                                 row.formatted(name, "VALID", "every check holds"),
                                 row.formatted(name + " (2)", "VIOLATED", "two leaders in term 1"),
-                                row.formatted(name + " (3)", "NOT JUDGED", ""))
+                                row.formatted(name + " (3)", "NOT CHECKED", ""))
                         .map(line -> line.stripTrailing() + "\n")
                         .collect(joining());
         assertThat(out.toString())
