@@ -148,7 +148,7 @@ public record Board(
         page.append(
                 """
 
-                The latest run was on %s. Each `run` below reproduces its row deterministically:
+                The latest run was on %s. Each `run` below reproduces its row. On another machine, a rare bug may need another seed:
 
                 ```
                 %s```

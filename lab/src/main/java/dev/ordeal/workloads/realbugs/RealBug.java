@@ -51,6 +51,8 @@ public record RealBug(
     }
 
     /// The same bug, which this seed finds in virtual time, with the programs as they are.
+    ///
+    /// @param time long enough for nearly every seed, because the run also depends on the libraries and locales of the host
     RealBug bySeedOfPrograms(long seed, String faults, Duration time) {
         return bySeed(seed, red.inVirtualTime("virtual", faults, time));
     }

@@ -168,7 +168,7 @@ public final class RealBugs {
                                     "https://jepsen.io/analyses/postgresql-12.3",
                                     POSTGRES.of("postgres@12.3"),
                                     POSTGRES)
-                            .bySeedOfPrograms(10, "none", Duration.ofSeconds(3)),
+                            .bySeedOfPrograms(2, "none", Duration.ofSeconds(60)),
                     new RealBug(
                                     "mariadb-lost-update",
                                     "repeatable read loses updates",
@@ -206,7 +206,7 @@ public final class RealBugs {
                                     "https://etcd.io/docs/v3.4/learning/api_guarantees/",
                                     ETCD.of("etcd:serializable-reads"),
                                     ETCD)
-                            .bySeedOfPrograms(1, "partition", Duration.ofSeconds(4)),
+                            .bySeedOfPrograms(1, "partition", Duration.ofSeconds(20)),
                     new RealBug(
                                     "etcd-lock-lease",
                                     "two clients hold a lock when the first one keeps it longer than its lease",
@@ -230,7 +230,7 @@ public final class RealBugs {
                                     "https://github.com/nats-io/nats-architecture-and-design/blob/main/adr/ADR-31.md",
                                     NATS.of("nats:direct-reads"),
                                     NATS)
-                            .bySeedOfPrograms(4, "partition", Duration.ofSeconds(5)),
+                            .bySeedOfPrograms(4, "partition", Duration.ofSeconds(30)),
                     new RealBug(
                                     "nats-power",
                                     "a stream is gone after all its servers lose power",
