@@ -64,7 +64,10 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +112,9 @@ final class DockerHost extends PublishedHost<String> {
 
     /// The nodes that get a new container at their next start.
     private final Set<NodeId> outdated = ConcurrentHashMap.newKeySet();
+
+    /// Commands share the lock of their node while they start, and a pause takes it alone. See [DockerShell#starting].
+    private final Map<NodeId, ReadWriteLock> pauseLocks = new ConcurrentHashMap<>();
 
     private @Nullable DockerClient engine;
     private @Nullable Watchdog watchdog;
@@ -434,7 +440,11 @@ final class DockerHost extends PublishedHost<String> {
 
     @Override
     public Shell shell(NodeId node) {
-        return new DockerShell(site().docker, started(node));
+        return new DockerShell(site().docker, started(node), pauseLock(node).readLock());
+    }
+
+    private ReadWriteLock pauseLock(NodeId node) {
+        return pauseLocks.computeIfAbsent(node, unused -> new ReentrantReadWriteLock());
     }
 
     /// A container of the same image, which only waits. The engine gives it an address below those of the nodes.
@@ -459,7 +469,7 @@ final class DockerHost extends PublishedHost<String> {
             copyHelper(here, clientContainer);
             seenThrough(here.docker.startContainerCmd(clientContainer)::exec);
         }
-        Shell shell = new DockerShell(here.docker, clientContainer);
+        Shell shell = new DockerShell(here.docker, clientContainer, null);
         return new AssertingShell(
                 directory -> files.sharing(directory.getFileName().toString(), shell), nodes);
     }
@@ -527,6 +537,16 @@ final class DockerHost extends PublishedHost<String> {
 
     @Override
     public void pause(NodeId node) {
+        Lock noCommandStarts = pauseLock(node).writeLock();
+        noCommandStarts.lock();
+        try {
+            freeze(node);
+        } finally {
+            noCommandStarts.unlock();
+        }
+    }
+
+    private void freeze(NodeId node) {
         for (int attempt = 1; ; attempt++) {
             try {
                 site().docker.pauseContainerCmd(started(node)).exec();

@@ -15,38 +15,30 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
 
 /// Runs commands in a container that has the [helper][HelperProgram#IN_CONTAINER].
-record DockerShell(DockerClient docker, String container) implements Shell {
+///
+/// @param starting is held until the command has a process. Whoever pauses the container must exclude it: the engine waits
+///     forever for a command that was frozen while it started, and then answers no request that concerns the container.
+///     Null if the container is never paused.
+record DockerShell(DockerClient docker, String container, @Nullable Lock starting)
+        implements Shell {
     /// How long the engine may take beyond the limit.
     private static final long GRACE_MILLIS = 3_000;
 
+    private static final long POLL_MILLIS = 10;
+
     @Override
     public Exit run(Job job, Duration limit) throws IOException {
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                HelperProgram.IN_CONTAINER,
-                                "timeout",
-                                Long.toString(Math.max(1, limit.toMillis()))));
-        command.addAll(job.command());
         long began = System.nanoTime();
         try (Printed printed = new Printed()) {
             String exec =
-                    docker.execCreateCmd(container)
-                            .withCmd(command.toArray(String[]::new))
-                            .withEnv(
-                                    job.environment().entrySet().stream()
-                                            .map(it -> it.getKey() + "=" + it.getValue())
-                                            .toList())
-                            .withWorkingDir(job.directory().toString())
-                            .withAttachStdout(true)
-                            .withAttachStderr(true)
-                            .exec()
-                            .getId();
-            docker.execStartCmd(exec)
-                    .exec(printed)
-                    .awaitCompletion(limit.toMillis() + GRACE_MILLIS, TimeUnit.MILLISECONDS);
+                    starting == null
+                            ? start(job, limit, printed)
+                            : startHolding(starting, job, limit, printed);
+            printed.awaitCompletion(limit.toMillis() + GRACE_MILLIS, TimeUnit.MILLISECONDS);
             Long code = docker.inspectExecCmd(exec).exec().getExitCodeLong();
             boolean isLate = System.nanoTime() - began >= limit.toNanos();
             return printed.exit(
@@ -59,9 +51,62 @@ record DockerShell(DockerClient docker, String container) implements Shell {
         }
     }
 
+    private String startHolding(Lock lock, Job job, Duration limit, Printed printed)
+            throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            String exec = start(job, limit, printed);
+            long deadline = System.nanoTime() + limit.plusMillis(GRACE_MILLIS).toNanos();
+            while (!printed.hasEnded && !hasProcess(exec) && System.nanoTime() < deadline) {
+                Thread.sleep(POLL_MILLIS);
+            }
+            return exec;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Asks the engine to start the command, and returns its ID at once.
+    private String start(Job job, Duration limit, Printed printed) {
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                HelperProgram.IN_CONTAINER,
+                                "timeout",
+                                Long.toString(Math.max(1, limit.toMillis()))));
+        command.addAll(job.command());
+        String exec =
+                docker.execCreateCmd(container)
+                        .withCmd(command.toArray(String[]::new))
+                        .withEnv(
+                                job.environment().entrySet().stream()
+                                        .map(it -> it.getKey() + "=" + it.getValue())
+                                        .toList())
+                        .withWorkingDir(job.directory().toString())
+                        .withAttachStdout(true)
+                        .withAttachStderr(true)
+                        .exec()
+                        .getId();
+        docker.execStartCmd(exec).exec(printed);
+        return exec;
+    }
+
+    private boolean hasProcess(String exec) {
+        Long pid = docker.inspectExecCmd(exec).exec().getPidLong();
+        return pid != null && pid > 0;
+    }
+
     private static final class Printed extends ResultCallback.Adapter<Frame> {
         private final OutputTail output = new OutputTail();
         private final OutputTail errors = new OutputTail();
+        private volatile boolean hasEnded;
+
+        /// The client calls this at the end of the output, and after an error.
+        @Override
+        public void close() throws IOException {
+            hasEnded = true;
+            super.close();
+        }
 
         @Override
         public synchronized void onNext(Frame frame) {
