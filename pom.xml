@@ -60,12 +60,14 @@
     <jmh.version>1.37</jmh.version>
     <google-java-format.version>2.0.0</google-java-format.version>
 
+    <!-- The tags of tests that only .ci/night and -Pnightly run. "nightly" is in the release tier; the other two name their tiers. -->
+    <ordeal.slowTags>nightly,soak,benchmark</ordeal.slowTags>
     <!-- Integration tests (*IT) are in tiers. A plain build runs those tagged "smoke", a minute of real processes; -Planding also
          those tagged "landing"; -Pprocesses all that need no Docker; -Pdocker also those tagged "docker"; -Pnightly all. -->
     <ordeal.groups>smoke</ordeal.groups>
-    <ordeal.excludedGroups>docker,nightly</ordeal.excludedGroups>
+    <ordeal.excludedGroups>docker,${ordeal.slowTags}</ordeal.excludedGroups>
     <!-- Of the tests that need a JVM alone. Each of those profiles runs the long ones, which are tagged "landing". -->
-    <ordeal.excludedTests>landing,nightly</ordeal.excludedTests>
+    <ordeal.excludedTests>landing,${ordeal.slowTags}</ordeal.excludedTests>
     <!-- Whether clusters are tested with every variant of every fault, and not only with one of each kind. -->
     <ordeal.everyFault>false</ordeal.everyFault>
     <!-- -DskipTests skips the integration tests too. -->
@@ -875,7 +877,7 @@
         </property>
       </activation>
       <properties>
-        <ordeal.excludedTests>nightly</ordeal.excludedTests>
+        <ordeal.excludedTests>${ordeal.slowTags}</ordeal.excludedTests>
       </properties>
     </profile>
     <profile>
@@ -883,7 +885,7 @@
       <id>landing</id>
       <properties>
         <ordeal.groups>smoke,landing</ordeal.groups>
-        <ordeal.excludedTests>nightly</ordeal.excludedTests>
+        <ordeal.excludedTests>${ordeal.slowTags}</ordeal.excludedTests>
       </properties>
     </profile>
     <profile>
@@ -891,7 +893,7 @@
       <id>processes</id>
       <properties>
         <ordeal.groups/>
-        <ordeal.excludedTests>nightly</ordeal.excludedTests>
+        <ordeal.excludedTests>${ordeal.slowTags}</ordeal.excludedTests>
       </properties>
     </profile>
     <profile>
@@ -899,8 +901,8 @@
       <id>docker</id>
       <properties>
         <ordeal.groups/>
-        <ordeal.excludedGroups>nightly</ordeal.excludedGroups>
-        <ordeal.excludedTests>nightly</ordeal.excludedTests>
+        <ordeal.excludedGroups>${ordeal.slowTags}</ordeal.excludedGroups>
+        <ordeal.excludedTests>${ordeal.slowTags}</ordeal.excludedTests>
       </properties>
     </profile>
     <profile>

@@ -4,6 +4,12 @@ on:
   schedule:
     - cron: "17 2 * * *"
   workflow_dispatch:
+    inputs:
+      tier:
+        description: The tier of tests to run
+        type: choice
+        options: [soak, release, benchmark]
+        default: soak
 
 permissions:
   contents: read
@@ -46,7 +52,7 @@ jobs:
           name: ${{ matrix.suite }}
           path: results
 
-  # It is no slice of .ci/night, because it needs a registry.
+  # It is no group of .ci/night, because it needs a registry.
   official-images:
     runs-on: ubuntu-latest
     timeout-minutes: 50
@@ -69,7 +75,7 @@ jobs:
           name: official-${{ matrix.image }}
           path: results/official/*/results/runs
 
-  slices:
+  groups:
     runs-on: ubuntu-latest
     timeout-minutes: 5
     outputs:
@@ -77,21 +83,23 @@ jobs:
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
       - id: list
-        run: echo "names=$(.ci/night --list | jq -Rnc '[inputs | split(" ")[0]]')" >> "$GITHUB_OUTPUT"
+        env:
+          TIER: ${{ inputs.tier || 'soak' }}
+        run: echo "names=$(.ci/night --list "$TIER" | jq -Rnc '[inputs | split(" ")[0]]')" >> "$GITHUB_OUTPUT"
 
-  # The tests that are too slow for a landing: a job for each slice.
+  # A job for each group of the tier.
   tests:
-    needs: slices
+    needs: groups
     runs-on: ubuntu-24.04
-    timeout-minutes: 50
+    timeout-minutes: 130
     strategy:
       fail-fast: false
       matrix:
-        slice: ${{ fromJSON(needs.slices.outputs.names) }}
+        group: ${{ fromJSON(needs.groups.outputs.names) }}
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
-          fetch-depth: 0 # the group upgrades builds an earlier revision
+          fetch-depth: 0 # the group real-upgrades builds an earlier revision
       - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with:
           distribution: temurin
@@ -99,10 +107,10 @@ jobs:
       # Ubuntu denies user namespaces, without which the tests of virtual time and of netns are skipped.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       # As root, for the tests with loop devices.
-      - if: matrix.slice != 'cpython'
-        run: sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" RUSTUP_HOME="$HOME/.rustup" .ci/night ${{ matrix.slice }}
+      - if: matrix.group != 'cpython'
+        run: sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" RUSTUP_HOME="$HOME/.rustup" .ci/night ${{ matrix.group }}
       # It needs the Python 3.11 of Debian 12, which Ubuntu does not package.
-      - if: matrix.slice == 'cpython'
+      - if: matrix.group == 'cpython'
         run: >
           docker run --rm --init --privileged -v "$PWD:/ordeal" -w /ordeal -v "$JAVA_HOME:/opt/jdk:ro" -e JAVA_HOME=/opt/jdk debian:12
           sh -c 'apt-get update && apt-get install -y --no-install-recommends git maven netbase procps tzdata
@@ -110,7 +118,7 @@ jobs:
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         if: failure()
         with:
-          name: reports-${{ matrix.slice }}
+          name: reports-${{ matrix.group }}
           path: |
             **/target/surefire-reports
             **/target/failsafe-reports

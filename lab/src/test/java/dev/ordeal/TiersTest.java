@@ -11,30 +11,26 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Every test runs in `.ci/run` or in a slice of `.ci/night`, and the lint sees every source.
+/// Every test is in a tier, and the lint sees every source.
 final class TiersTest {
     private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
-    private static final Pattern CLASS_LANDS = Pattern.compile("(?m)^@Tag\\(\"(smoke|landing)\"");
-    private static final Pattern PART_WAITS = Pattern.compile("@Tag\\(\"(nightly|docker)\"");
+    private static final Pattern SLOW_TAG =
+            Pattern.compile("(?m)^ *@Tag\\(\"(nightly|docker|soak|benchmark)\"");
 
+    /// `.ci/night` reads the tags only in files with these names, so it would miss a tag in a base class.
     @Test
-    void aSliceNamesEachClassThatTheLandingLeavesOut() throws IOException {
-        List<String> leftOut = new ArrayList<>();
+    void everyClassWithATierHasTheNameOfATest() throws IOException {
+        List<String> tagged = new ArrayList<>();
         for (Path root : sourceRoots("src/test/java")) {
             try (Stream<Path> files = Files.walk(root)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    String name = file.getFileName().toString().replace(".java", "");
-                    String source = Files.readString(file);
-                    if (PART_WAITS.matcher(source).find()
-                            || (name.endsWith("IT") && !CLASS_LANDS.matcher(source).find())) {
-                        leftOut.add(name);
+                    if (SLOW_TAG.matcher(Files.readString(file)).find()) {
+                        tagged.add(file.getFileName().toString());
                     }
                 }
             }
         }
-        assertThat(leftOut).contains("GoIT", "RecipeTest");
-        leftOut.removeAll(List.of(read(".ci/night").replaceAll("# .*", "").split("\\W+")));
-        assertThat(leftOut).as("classes that need a slice of .ci/night").isEmpty();
+        assertThat(tagged).isNotEmpty().allMatch(name -> name.matches("\\w+(Test|IT)\\.java"));
     }
 
     @Test

@@ -3,7 +3,7 @@ package dev.ordeal.testing;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Spreads the cases of a long test over several slices of the night.
+/// Spreads the cases of a long test over several groups of `.ci/night`.
 public final class Shard {
     private Shard() {}
 

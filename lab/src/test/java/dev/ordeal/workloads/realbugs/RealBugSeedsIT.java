@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -20,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The seeds of `docs/reference/reproduced-bugs.md` find their bugs, and nothing where the bug is not.
+@Tag("benchmark")
 @Execution(ExecutionMode.CONCURRENT)
 final class RealBugSeedsIT {
     /// The kind of violation that the seed of each bug shows.
@@ -57,12 +57,6 @@ final class RealBugSeedsIT {
                         .toList());
     }
 
-    @Test
-    void aStaleReadIsFoundByItsSeed() throws Exception {
-        isFoundByItsSeed("jgroups-raft-208");
-    }
-
-    @Tag("nightly")
     @ParameterizedTest
     @MethodSource("bugs")
     void isFoundByItsSeed(String id) throws Exception {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests campaigns on a local Spark cluster with two executors. It downloads Spark.
-@Tag("nightly")
+@Tag("soak")
 final class SparkIT {
     /// An executor has started and simulates when it has used this much CPU time.
     private static final Duration BUSY = Duration.ofSeconds(15);

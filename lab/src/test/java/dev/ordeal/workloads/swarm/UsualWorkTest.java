@@ -49,7 +49,7 @@ final class UsualWorkTest {
         assertThat(verdict.sentence()).startsWith("the nodes never came to rest: ");
     }
 
-    @Tag("nightly")
+    @Tag("benchmark")
     @ParameterizedTest
     @ValueSource(strings = {"register", "append", "sus"})
     void theCorrectServiceIsNeverRestless(String workload) {

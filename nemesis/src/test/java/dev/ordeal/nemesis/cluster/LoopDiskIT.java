@@ -13,11 +13,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("processes")
 final class LoopDiskIT {
     private static final byte[] ONES = new byte[1 << 16];
     private static final int BLOCK = 4_096;

@@ -29,6 +29,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,6 +104,7 @@ final class LateMessagesIT {
 
     /// A leader that is cut off collects entries. Its successor is cut off before it has replicated anything, and the first leader again
     /// as soon as it has applied a few of its old entries.
+    @Tag("benchmark")
     @Test
     void figure8CanHappen() throws IOException {
         Fault one = Faults.named("partition:one");
@@ -121,6 +123,7 @@ final class LateMessagesIT {
     }
 
     /// It needs more than three nodes: two of three that hold an entry of the current term are a majority, so it is never replaced.
+    @Tag("benchmark")
     @Test
     void aStaleReplyCanCommitAnEntry() throws IOException {
         Link reply = new Link(new NodeId("n2"), new NodeId("n1"));

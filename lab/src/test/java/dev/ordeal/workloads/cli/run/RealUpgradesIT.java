@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Upgrades of ZooKeeper, and of our Raft service in containers.
+@Tag("soak")
 @Tag("docker")
 @Timeout(1800)
 final class RealUpgradesIT {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ final class StacksIT {
         return NewJvm.ordeal(folder, List.of((line + " --system ordeal.yaml --seed 1").split(" ")));
     }
 
+    @Tag("benchmark")
     @ParameterizedTest
     @ValueSource(strings = {"rabbitmq", "kafka"})
     void aDualWriteShowsItsCommitAndItsLastCall(String broker) throws Exception {
@@ -54,6 +56,7 @@ final class StacksIT {
                 .endsWith("exit code 1");
     }
 
+    @Tag("benchmark")
     @Test
     void aLostUpdateInMongoDbShowsBothReadsAndWrites() throws Exception {
         copy("mongodb");
@@ -63,6 +66,7 @@ final class StacksIT {
                 .endsWith("exit code 1");
     }
 
+    @Tag("benchmark")
     @ParameterizedTest
     @ValueSource(strings = {"rabbitmq", "kafka", "mongodb"})
     void theFixedVersionIsValid(String stack) throws Exception {

@@ -44,6 +44,7 @@ final class TicketsIT {
                 List.of(line.substring(prefix.length()).split(" ")));
     }
 
+    @Tag("benchmark")
     @Test
     void aSeatIsSoldTwiceWithoutTheLock() throws Exception {
         assertThat(runWith("key", "disk:slow"))
@@ -57,6 +58,7 @@ final class TicketsIT {
                 .endsWith("exit code 1");
     }
 
+    @Tag("benchmark")
     @Test
     void aLostAnswerChargesTwiceWithoutTheKey() throws Exception {
         assertThat(runWith("lock", "outside:lost"))

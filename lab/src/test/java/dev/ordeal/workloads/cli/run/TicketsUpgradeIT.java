@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Upgrades of the example tickets, with the changes in `upgrades`.
+@Tag("benchmark")
 @Tag("docker")
 @Timeout(1800)
 final class TicketsUpgradeIT {
