@@ -23,31 +23,60 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// its details. The operations, the strikes and the verdict stay.
 @Tag("landing")
 final class ReleasedPlansIT {
-    private static final Path PROGRAMS = Path.of("src/test/resources/released/e6e91d45/programs");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @TempDir private Path results;
 
-    @Test
-    void aPlanOfOneJvmMeansWhatItMeant() throws Exception {
-        aPlanMeansWhatItMeant("one-jvm", 1, "VIOLATED: .*stale read of k1");
+    private static Path programsOf(String release) {
+        return Path.of("src/test/resources/released", release, "programs");
     }
 
+    @Test
+    void aPlanOfOneJvmMeansWhatItMeant() throws Exception {
+        aPlanMeansWhatItMeant("e6e91d45", "one-jvm", 1, "VIOLATED: .*stale read of k1");
+    }
+
+    @Test
+    void aPlanOfOurSimulatedServiceMeansWhatItMeant() throws Exception {
+        assertReplays("270f23da", "sim", 0, "VALID: every check holds");
+    }
+
+    /// `stored-again` is the plan `virtual` of `e6e91d45`, as 0.5.0 stored it after a replay.
     @Tag("nightly")
     @ParameterizedTest
     @CsvSource({
-        "virtual, 1, VIOLATED: .*stale read of k1",
-        "virtual-power, 0, VALID: every check holds"
+        "e6e91d45, virtual, 1, VIOLATED: .*stale read of k1",
+        "e6e91d45, virtual-power, 0, VALID: every check holds",
+        "270f23da, virtual, 1, VIOLATED: .*stale read of k1",
+        "270f23da, stored-again, 1, VIOLATED: .*stale read of k1"
     })
-    void aPlanMeansWhatItMeant(String run, int exitCode, String verdict) throws Exception {
+    void aPlanMeansWhatItMeant(String release, String run, int exitCode, String verdict)
+            throws Exception {
         assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+        assertReplays(release, run, exitCode, verdict);
+    }
+
+    @Tag("nightly")
+    @Test
+    void aRegressionFileStillFindsItsBug() throws Exception {
+        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+        List<String> retest = List.of("retest", "stale-read.json", "--results=" + results);
+
+        assertThat(NewJvm.ordeal(programsOf("270f23da"), retest))
+                .contains("VIOLATED: still there")
+                .endsWith("exit code 1");
+    }
+
+    private void assertReplays(String release, String run, int exitCode, String verdict)
+            throws Exception {
+        Path programs = programsOf(release);
         List<String> replay = List.of("replay", run + "/plan.json", "--results=" + results);
 
-        assertThat(NewJvm.ordeal(PROGRAMS, replay))
+        assertThat(NewJvm.ordeal(programs, replay))
                 .containsPattern(verdict)
                 .endsWith("exit code " + exitCode);
 
-        assertSameStrikesAndOperations(results.resolve("latest"), PROGRAMS.resolve(run));
+        assertSameStrikesAndOperations(results.resolve("latest"), programs.resolve(run));
     }
 
     static void assertSameStrikesAndOperations(Path replayed, Path released) throws IOException {
