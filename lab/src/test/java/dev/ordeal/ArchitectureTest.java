@@ -245,6 +245,25 @@ final class ArchitectureTest {
                 .check(OURS);
     }
 
+    /// All other code asks for a `ReplaySetting`, whose name says what differs. A scenario has no version, so the only way to learn one
+    /// is the tree of a plan.
+    @Test
+    void onlyTheReaderOfPlansKnowsTheirVersions() {
+        noClasses()
+                .that()
+                .haveNameNotMatching(".*\\.(PlanJson|OldPlans|RegressionFile)(\\$.*)?")
+                .should()
+                .accessTargetWhere(
+                        describe(
+                                "it tells the version of a plan",
+                                access ->
+                                        access.getTarget()
+                                                .getFullName()
+                                                .matches(
+                                                        ".*\\.(OldPlans\\.|PlanJson\\.parse\\().*")))
+                .check(OURS);
+    }
+
     @Test
     void onlyTriageShrinks() {
         noClasses()

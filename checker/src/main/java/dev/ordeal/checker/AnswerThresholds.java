@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Judges the answers of a load by the thresholds of [LoadAnswers] and [Silences]. They apply to plans up to version 8,
+/// Judges the answers of a load by the thresholds of [LoadAnswers] and [Silences]. They apply to records without a goal,
 /// and to runs whose checks make their own requests, such as episodes and upgrades.
 record AnswerThresholds(RunRecord run) {
     Shortfall addTo(List<String> otherReasons) {

@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 
 /// What PostgreSQL or MySQL says about its tables.
 ///
-/// @param isLegacy for the plans up to format 8, where each partition is a table, and hidden rows and columns go unnoticed
-record Catalog(Connection connection, Driver driver, boolean isLegacy) {
+/// @param readsPlainly whether each partition counts as a table, and hidden rows and columns go unnoticed
+record Catalog(Connection connection, Driver driver, boolean readsPlainly) {
     private static final int MAX_RANGES = 900;
 
     /// A row for each table that stores rows: its name, its quoted name and its activity; the same two names of the table of which it is a
@@ -160,7 +160,7 @@ record Catalog(Connection connection, Driver driver, boolean isLegacy) {
                     .map(Partition::of)
                     .forEach(part ->
                             byTable.computeIfAbsent(
-                                            isLegacy ? part.name : part.rootName,
+                                            readsPlainly ? part.name : part.rootName,
                                             first -> new ArrayList<>())
                                     .add(part));
             byTable.values().forEach(partitions -> tables.add(tableOf(partitions, isIgnored)));
@@ -171,13 +171,13 @@ record Catalog(Connection connection, Driver driver, boolean isLegacy) {
 
     private Table tableOf(List<Partition> partitions, Predicate<String> isIgnored) {
         Partition first = partitions.getFirst();
-        if (isLegacy || first.name.equals(first.rootName)) {
+        if (readsPlainly || first.name.equals(first.rootName)) {
             return new Table(
                     first.name,
                     first.quoted,
                     "only " + first.quoted,
                     first.activity,
-                    first.isHidden && !isLegacy,
+                    first.isHidden && !readsPlainly,
                     List.of());
         }
         String ignored =
@@ -248,7 +248,7 @@ record Catalog(Connection connection, Driver driver, boolean isLegacy) {
     /// @param primaryKey as [#primaryKey] gives it
     TableRows rows(Table table, List<String> primaryKey) throws SQLException {
         String columns =
-                driver == Driver.POSTGRESQL || isLegacy
+                driver == Driver.POSTGRESQL || readsPlainly
                         ? "*"
                         : query(MYSQL_COLUMNS, table.name).stream()
                                 .map(List::getFirst)

@@ -28,7 +28,7 @@ final class RowCounts {
             long rows = catalog.isReadable(table) ? catalog.countRows(table, Integer.MAX_VALUE) : 0;
             counts.put(path, rows);
             if (rows > 0 && rows <= RowsRead.MAX_ROWS) {
-                countValues(catalog.rows(table, List.of()), path, !catalog.isLegacy(), counts);
+                countValues(catalog.rows(table, List.of()), path, !catalog.readsPlainly(), counts);
             }
         }
         return counts;

@@ -3,6 +3,7 @@ package dev.ordeal.systems.rows;
 import dev.ordeal.checker.serial.RowChange;
 import dev.ordeal.checker.serial.RowsRead;
 import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.systems.operations.Database;
 import dev.ordeal.systems.rows.Catalog.Table;
 import dev.ordeal.systems.sql.Jdbc;
@@ -35,7 +36,7 @@ public final class RowReader implements AutoCloseable {
 
     private final Predicate<String> isIgnored;
     private final boolean ownsDatabase;
-    private final boolean isLegacy;
+    private final boolean readsPlainly;
     private final AtomicBoolean isReading = new AtomicBoolean();
     private final Map<String, Seen> seen = new HashMap<>();
     private final Map<String, List<String>> partitions = new HashMap<>();
@@ -45,9 +46,9 @@ public final class RowReader implements AutoCloseable {
 
     /// @param isIgnored by the name of a table
     /// @param ownsDatabase whether the database certainly ends with the run. Otherwise this only reads
-    /// @param isLegacy for the plans up to format 8, whose rows are read as then
-    public RowReader(Predicate<String> isIgnored, boolean ownsDatabase, boolean isLegacy) {
-        this.isLegacy = isLegacy;
+    /// @param readsPlainly see [ReplaySetting#TABLES_ARE_READ_PLAINLY]
+    public RowReader(Predicate<String> isIgnored, boolean ownsDatabase, boolean readsPlainly) {
+        this.readsPlainly = readsPlainly;
         this.isIgnored = isIgnored;
         this.ownsDatabase = ownsDatabase;
     }
@@ -75,9 +76,9 @@ public final class RowReader implements AutoCloseable {
     public Completion count(Connector connector, Database.Driver driver, Duration timeout) {
         try (Connection own = connector.connect()) {
             Jdbc.waitUntil(own, System.nanoTime() + timeout.toNanos());
-            Catalog catalog = new Catalog(own, driver, isLegacy);
+            Catalog catalog = new Catalog(own, driver, readsPlainly);
             catalog.configure();
-            return Completion.saw(RowCounts.of(catalog, isLegacy ? table -> false : isIgnored));
+            return Completion.saw(RowCounts.of(catalog, readsPlainly ? table -> false : isIgnored));
         } catch (SQLException | IOException e) {
             return failure(e);
         }
@@ -94,10 +95,10 @@ public final class RowReader implements AutoCloseable {
             close();
             open = connector.connect();
             connection = open;
-            new Catalog(open, driver, isLegacy).configure();
+            new Catalog(open, driver, readsPlainly).configure();
         }
         Jdbc.waitUntil(open, deadline);
-        return new Catalog(open, driver, isLegacy);
+        return new Catalog(open, driver, readsPlainly);
     }
 
     private RowsRead changes(Catalog catalog, List<String> newRanges) throws SQLException {
@@ -151,7 +152,7 @@ public final class RowReader implements AutoCloseable {
                 newRanges,
                 all.stream().filter(Table::isHidden).map(Table::name).toList(),
                 newPartitions,
-                isLegacy ? null : System.currentTimeMillis());
+                readsPlainly ? null : System.currentTimeMillis());
     }
 
     private boolean mayHaveChanged(Table table) {

@@ -3,6 +3,7 @@ package dev.ordeal.systems.yaml;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -29,7 +30,7 @@ record DescribedServices(Description description, Placement node) implements Own
             }
         }
         Optional<Server> advertised =
-                description.isForOldPlan ? Optional.empty() : advertisedAt(services, host, port);
+                ignoresReplicas() ? Optional.empty() : advertisedAt(services, host, port);
         if (advertised.isPresent()) {
             return advertised;
         }
@@ -54,8 +55,12 @@ record DescribedServices(Description description, Placement node) implements Own
 
     @Override
     public boolean areReplicas() {
-        return !description.isForOldPlan
+        return !ignoresReplicas()
                 && (description.tellsLeader() || description.load.ownLoads.isEmpty());
+    }
+
+    private boolean ignoresReplicas() {
+        return description.replaySettings.contains(ReplaySetting.REDIRECTS_IGNORE_REPLICAS);
     }
 
     /// Finds a node by the address that it was given for itself, which this machine may be unable to reach.

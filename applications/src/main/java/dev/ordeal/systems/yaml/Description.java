@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.outside.OutsideServices;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.nemesis.system.LogRules;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.LinkRouting;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,8 +63,8 @@ final class Description {
 
     final NodeIdentities identities = new NodeIdentities(this::hostNames);
 
-    /// Whether it runs a plan from before version 9, which followed fewer redirects and had no leader from the logs.
-    volatile boolean isForOldPlan;
+    /// The settings of the plan that this system runs.
+    volatile Set<ReplaySetting> replaySettings = Set.of();
 
     final OutsideServices outside;
     final LoadDescription load;
@@ -205,7 +207,9 @@ final class Description {
     }
 
     boolean tellsLeader() {
-        return leaders != null || (!leaderLines.isEmpty() && (!isForOldPlan || formation != null));
+        boolean readsLogs =
+                formation != null || !replaySettings.contains(ReplaySetting.NO_LEADER_FROM_LOGS);
+        return leaders != null || (!leaderLines.isEmpty() && readsLogs);
     }
 
     /// The service of a node in the compose file; empty without such a file, or if only the engine can read it.

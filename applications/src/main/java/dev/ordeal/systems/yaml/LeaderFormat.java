@@ -148,8 +148,8 @@ record LeaderFormat(String result, String term, String id) {
         return YES.matcher(text).find() ? Meaning.LEADS : Meaning.UNCLEAR;
     }
 
-    /// Reads as plans before version 9 expect: every text that is neither a no nor another node is a yes.
-    static LeaderAnswer readForOldPlan(String answer, Placement node, NodeIdentities identities) {
+    /// Reads an answer so that every text that is neither a no nor another node is a yes.
+    static LeaderAnswer readUnclearAsYes(String answer, Placement node, NodeIdentities identities) {
         JsonNode json =
                 answer.startsWith("{")
                         ? parse(answer)

@@ -52,7 +52,7 @@ final class Leaders {
     private volatile boolean onlyLeadersSucceed;
 
     private volatile boolean hasRecognizedLeader;
-    private volatile boolean isForOldPlan;
+    private volatile boolean unclearMeansYes;
 
     /// @param list asks the leader; its answer contains the names or the addresses of all members
     /// @param transfer the command that makes a member the leader; empty: there is none
@@ -71,9 +71,10 @@ final class Leaders {
         this.identities = identities;
     }
 
-    /// A description with pointers is newer than any such plan, and is read as it says.
-    void readAsForOldPlan() {
-        isForOldPlan = format.equals(LeaderFormat.DEFAULT);
+    /// From now on, every answer that is neither a no nor another node is a yes. A description that points at the fields of the answer
+    /// is still read as it says.
+    void takeUnclearAnswersAsYes() {
+        unclearMeansYes = format.equals(LeaderFormat.DEFAULT);
     }
 
     /// @throws IOException if the node does not answer; it may still lead
@@ -98,15 +99,15 @@ final class Leaders {
         try {
             answer = question.ask(node, question.patience(timeout));
         } finally {
-            if (!isForOldPlan) {
+            if (!unclearMeansYes) {
                 bareOnes.note(node.id(), answer.orElse("").strip(), System.nanoTime());
             }
         }
         if (answer.isEmpty()) {
             unclearSinceNanos.remove(node.id());
         }
-        // Reading the clock advances it in a simulation, which would change the run of an old plan.
-        return answer.map(text -> read(text, node, isForOldPlan ? 0 : System.nanoTime()))
+        // Reading the clock advances it in a simulation, so it is read only if the time matters.
+        return answer.map(text -> read(text, node, unclearMeansYes ? 0 : System.nanoTime()))
                 .orElse(new LeaderAnswer(Meaning.DOES_NOT_LEAD, 0));
     }
 
@@ -124,8 +125,8 @@ final class Leaders {
             text = Boolean.toString(text.equals("1"));
         }
         LeaderAnswer said =
-                isForOldPlan
-                        ? LeaderFormat.readForOldPlan(text, node, identities)
+                unclearMeansYes
+                        ? LeaderFormat.readUnclearAsYes(text, node, identities)
                         : format.read(text, node, identities);
         boolean isMistake = isMistake(said.meaning(), node.id(), nowNanos);
         if (said.meaning() == Meaning.UNCLEAR && isSuccessEnough(isMistake)) {
@@ -162,7 +163,7 @@ final class Leaders {
 
     /// Once the description has found a leader, an odd answer only means that this node does not lead.
     private boolean isMistake(Meaning meaning, NodeId node, long nowNanos) {
-        if (hasRecognizedLeader && !isForOldPlan) {
+        if (hasRecognizedLeader && !unclearMeansYes) {
             return false;
         }
         if (meaning == Meaning.UNCLEAR) {

@@ -29,12 +29,13 @@ import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.Placement;
-import dev.ordeal.nemesis.system.ReplaysOldPlans;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.RunsCommands;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Shells;
 import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.nemesis.system.TakesReplaySettings;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.DescribedSystem;
 import dev.ordeal.systems.fetch.Commands;
@@ -74,7 +75,7 @@ class YamlSystem extends DescribedSystem
                 CallsOutside,
                 RunPreferences,
                 FormsCluster,
-                ReplaysOldPlans,
+                TakesReplaySettings,
                 AutoCloseable {
     private final Description description;
     private final Services usual;
@@ -154,15 +155,17 @@ class YamlSystem extends DescribedSystem
     }
 
     @Override
-    public TestedSystem forPlanVersion(int version) {
-        if (version >= 9) {
-            return this;
+    public TestedSystem withReplaySettings(Set<ReplaySetting> settings) {
+        description.replaySettings = settings;
+        if (description.leaders != null
+                && settings.contains(ReplaySetting.UNCLEAR_LEADER_ANSWER_MEANS_YES)) {
+            description.leaders.takeUnclearAnswersAsYes();
         }
-        description.isForOldPlan = true;
-        if (description.leaders != null) {
-            description.leaders.readAsForOldPlan();
-        }
-        return description.leaderLines.isEmpty() ? this : YamlSource.of(description);
+        // Whether a system tells its leader is part of its type, so this needs a new instance.
+        return settings.contains(ReplaySetting.NO_LEADER_FROM_LOGS)
+                        && !description.leaderLines.isEmpty()
+                ? YamlSource.of(description)
+                : this;
     }
 
     private Stream<LaunchTemplate> templates() {
@@ -448,7 +451,7 @@ class YamlSystem extends DescribedSystem
         return new RowReader(
                 table -> ignored.contains(RowsRead.pathOf(table)),
                 ProgramWithStreams.isNeeded(),
-                description.isForOldPlan);
+                description.replaySettings.contains(ReplaySetting.TABLES_ARE_READ_PLAINLY));
     }
 
     private @Nullable Sessions newSessions(

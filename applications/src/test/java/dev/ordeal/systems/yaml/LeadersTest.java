@@ -11,8 +11,9 @@ import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.Membership.Change;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
-import dev.ordeal.nemesis.system.ReplaysOldPlans;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.nemesis.system.TakesReplaySettings;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -165,7 +166,7 @@ final class LeadersTest {
     @Test
     void oldPlansReadAnswersAsBefore() {
         Leaders leaders = leaders();
-        leaders.readAsForOldPlan();
+        leaders.takeUnclearAnswersAsYes();
 
         assertThat(leads(leaders, "{\"leader\": 1}")).isTrue();
         assertThat(leads(leaders, "n1")).isFalse();
@@ -178,7 +179,10 @@ final class LeadersTest {
         assertThat(((Leadership) store).leaderLines())
                 .map(Pattern::pattern)
                 .containsExactly("won (.+)");
-        assertThat(((ReplaysOldPlans) store).forPlanVersion(8)).isNotInstanceOf(Leadership.class);
+        assertThat(
+                        ((TakesReplaySettings) store)
+                                .withReplaySettings(Set.of(ReplaySetting.NO_LEADER_FROM_LOGS)))
+                .isNotInstanceOf(Leadership.class);
     }
 
     @Test
@@ -329,8 +333,8 @@ final class LeadersTest {
     @Test
     void anOldPlanDoesNotChangeTheSystemOfAnotherRun() throws IOException {
         var unused =
-                ((ReplaysOldPlans) system("invariants: {one: {leads: 'won (.+)'}}\n"))
-                        .forPlanVersion(8);
+                ((TakesReplaySettings) system("invariants: {one: {leads: 'won (.+)'}}\n"))
+                        .withReplaySettings(Set.of(ReplaySetting.NO_LEADER_FROM_LOGS));
 
         assertThat(Systems.named(folder.resolve("ordeal.yaml").toString()))
                 .containsInstanceOf(Leadership.class);

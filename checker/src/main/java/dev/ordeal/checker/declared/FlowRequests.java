@@ -102,7 +102,7 @@ public final class FlowRequests {
         return flows;
     }
 
-    /// Whether it tells no more than how far the flow got. Runs of plans before version 7 have no such event.
+    /// Whether it tells no more than how far the flow got.
     public boolean isOnlyInterrupted() {
         return requests.stream()
                 .allMatch(request ->

@@ -99,7 +99,7 @@ final class VersionHistory {
                 .toList();
     }
 
-    /// False for the plans up to format 8, which use only fresh keys.
+    /// Whether the run has also used objects that it created before the deployment.
     boolean hasOldObjects() {
         return !of(Stage.OLD_OBJECTS).isEmpty();
     }

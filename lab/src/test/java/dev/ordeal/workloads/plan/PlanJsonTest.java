@@ -166,7 +166,7 @@ final class PlanJsonTest {
     void writesReadableText() {
         assertThat(PlanJson.write(small()).lines())
                 .hasSizeLessThan(56)
-                .contains("{", "  \"version\": 9,", "    \"workload\": \"register\",")
+                .contains("{", "  \"version\": 10,", "    \"workload\": \"register\",")
                 .anyMatch(line ->
                         line.startsWith("    {\"id\": 1, \"atNanos\": ")
                                 && line.contains("\"fault\": \"kill ")
@@ -178,7 +178,7 @@ final class PlanJsonTest {
     void aPlanKeepsItsKindOfDiskAndOneOfVersionFourIsLenient() {
         Scenario strict = small().on(RunSpec.ClusterKind.VIRTUAL).withDisk(DiskKind.STRICT);
         String text = PlanJson.write(strict);
-        String older = text.replace("9,\n  \"disk\": \"strict\"", "4");
+        String older = text.replace("10,\n  \"disk\": \"strict\"", "4");
 
         assertThat(PlanJson.read(text).withSeed(7).withClients(3).disk())
                 .isEqualTo(DiskKind.STRICT);
@@ -190,10 +190,10 @@ final class PlanJsonTest {
     @Test
     void aPlanKeepsItsRules() {
         RunRules rules =
-                new RunRules(
-                        List.of("commit"),
-                        List.of("exit code 3", "/a\n\"b/"),
-                        Duration.ofSeconds(7));
+                RunRules.DEFAULT
+                        .ignoring(List.of("commit"))
+                        .allowing(List.of("exit code 3", "/a\n\"b/"))
+                        .withStartTimeout(Duration.ofSeconds(7));
         Scenario read = PlanJson.read(PlanJson.write(small().withRules(rules)));
 
         assertThat(read.withSeed(7).withClients(3).rules()).isEqualTo(rules);
@@ -208,28 +208,13 @@ final class PlanJsonTest {
                 text.replace("\"ignoredChecks\"", "\"date\": \"2031-05-06\", \"ignoredChecks\"");
 
         Scenario rewritten = PlanJson.read(PlanJson.write(PlanJson.read(dated).withSeed(7)));
-        assertThat(rewritten.rules().date()).isEqualTo("2031-05-06");
-        assertThat(PlanJson.read(text.replace("\"version\": 9", "\"version\": 6")).rules().date())
+        assertThat(rewritten.rules().settings().date()).isEqualTo("2031-05-06");
+        assertThat(
+                        PlanJson.read(text.replace("\"version\": 10", "\"version\": 6"))
+                                .rules()
+                                .settings()
+                                .date())
                 .isEqualTo("2027-01-15");
-    }
-
-    @Test
-    void aPlanOfVersionSevenKeepsItsShortWaitsOnRealNodes() {
-        String text =
-                PlanJson.write(small()).replace("\"cluster\": \"sim\"", "\"cluster\": \"process\"");
-        Scenario older = PlanJson.read(text.replace("\"version\": 9", "\"version\": 7"));
-
-        assertThat(PlanJson.read(text).rules().hasShortWaits()).isFalse();
-        assertThat(PlanJson.read(PlanJson.write(older)).rules().hasShortWaits()).isTrue();
-    }
-
-    @Test
-    void aPlanRemembersItsVersionWhenItIsStoredAgain() {
-        String text = PlanJson.write(small());
-        Scenario older = PlanJson.read(text.replace("\"version\": 9", "\"version\": 8"));
-
-        assertThat(PlanJson.read(text).rules().predates(9)).isFalse();
-        assertThat(PlanJson.read(PlanJson.write(older)).rules().predates(9)).isTrue();
     }
 
     @Test
@@ -247,9 +232,9 @@ final class PlanJsonTest {
 
     static Stream<Arguments> bad() {
         return Stream.of(
-                arguments("\"version\": 9", "\"version\": 10", "version 10"),
-                arguments("\"version\": 9", "\"version\": 1", "version 1"),
-                arguments("\"version\": 9,", "", "does not begin with its version"),
+                arguments("\"version\": 10", "\"version\": 11", "version 11"),
+                arguments("\"version\": 10", "\"version\": 1", "version 1"),
+                arguments("\"version\": 10,", "", "does not begin with its version"),
                 arguments("\"register\"", "\"registre\"", "spec.workload: there is no workload"),
                 arguments("\"register\"", "null", "spec.workload: "),
                 arguments("\"nodes\": 3", "\"nodes\": 12", "spec: --nodes must be 1 to 9, not 12"),
@@ -332,7 +317,7 @@ final class PlanJsonTest {
                         new Arrival(5, 4, Operation.declare("round 1", List.of("a", "b"))));
         String old =
                 PlanJson.write(scenario.withArrivals(arrivals))
-                        .replace("\"version\": 9", "\"version\": 2")
+                        .replace("\"version\": 10", "\"version\": 2")
                         .replace("    \"stragglers\": 0.0,\n", "")
                         .replace(", \"moment\": null", "")
                         .replace("    \"system\": \"ordeal-raft\",\n", "")

@@ -43,7 +43,8 @@ final class MaskedRegression {
                                 + " waits for a log line that contains a password or token: stop logging it, and find the bug again");
             }
         }
-        if (plan.rules().allowedFailures().stream().anyMatch(MaskedRegression::hasSecret)) {
+        if (plan.rules().judging().allowedFailures().stream()
+                .anyMatch(MaskedRegression::hasSecret)) {
             throw new IllegalArgumentException(
                     "an --allow pattern contains a password or token: shorten it under allowedFailures in the run's plan.json, and replay that plan");
         }

@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.results.record.LegacyText;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.TriageNotes;
+import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.session.JudgedRun;
@@ -45,7 +46,10 @@ public record Regression(
                         .filter(LogRules.pattern(LogRules.LOG_LEVEL).asPredicate())
                         .flatMap(LegacyText::loggedLine);
         if (line.isPresent()) {
-            plan = plan.withRules(plan.rules().keepingLogLine("/" + line.get() + "/"));
+            RunRules rules = plan.rules();
+            plan =
+                    plan.withRules(
+                            rules.with(rules.judging().keepingLogLine("/" + line.get() + "/")));
         }
     }
 

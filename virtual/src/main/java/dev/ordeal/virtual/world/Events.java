@@ -47,7 +47,7 @@ public final class Events {
         return List.copyOf(latestWrites);
     }
 
-    /// From now on, a datagram is no event. The triggers of older plans did not count them.
+    /// From now on, a datagram is no event, so triggers do not count it.
     public void leaveOutDatagrams() {
         includesDatagrams = false;
     }

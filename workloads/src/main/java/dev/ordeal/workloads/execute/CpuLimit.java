@@ -53,7 +53,7 @@ final class CpuLimit implements AutoCloseable {
         isWarm = !jvm.isNew();
         long timeoutSeconds =
                 Math.max(
-                        plan.rules().startTimeout().toSeconds(),
+                        plan.rules().waits().startTimeout().toSeconds(),
                         ClusterSpec.START_TIMEOUT.toSeconds());
         maxStallSeconds = timeoutSeconds * Math.max(1, plan.spec().nodes() / 3.0);
         maxSeconds =

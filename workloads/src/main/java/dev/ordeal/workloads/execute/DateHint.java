@@ -44,7 +44,7 @@ final class DateHint {
 
     /// Adds the hint to a failure if the project has a file that is newer than the date of the run.
     static String addTo(String failure, Scenario plan) {
-        LocalDate date = plan.rules().date();
+        LocalDate date = plan.rules().settings().date();
         return RunOrigin.descriptionOf(plan.spec())
                 .flatMap(description ->
                         NEWER_FILES.computeIfAbsent(

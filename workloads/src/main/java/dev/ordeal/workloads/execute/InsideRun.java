@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.jvm.IdlePolling;
 import dev.ordeal.nemesis.jvm.NodeVisit;
 import dev.ordeal.nemesis.system.DescriptionFiles;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.virtual.agent.Simulation;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
@@ -79,7 +80,7 @@ final class InsideRun {
     }
 
     private static void carryOut(Scenario scenario) throws IOException {
-        if (scenario.rules().predates(9)) {
+        if (scenario.rules().has(ReplaySetting.TRIGGERS_IGNORE_DATAGRAMS)) {
             Objects.requireNonNull(Simulation.here()).world.events.leaveOutDatagrams();
         }
         EventLoop loop = new EventLoop();

@@ -48,7 +48,8 @@ final class RunSeries {
     }
 
     private Optional<Scenario> next(Judgement judgement) {
-        boolean isBeforePlanned = current.rules().settle().compareTo(planned.rules().settle()) < 0;
+        boolean isBeforePlanned =
+                current.rules().waits().settle().compareTo(planned.rules().waits().settle()) < 0;
         if (isBeforePlanned && judgement.violated().isEmpty()) {
             return Optional.of(planned);
         }

@@ -269,7 +269,7 @@ final class SimulatedJvm implements AutoCloseable {
                     "%s %s %s %s %s%n"
                             .formatted(
                                     scenario.spec().seed(),
-                                    scenario.rules().date(),
+                                    scenario.rules().settings().date(),
                                     kind,
                                     at,
                                     file));

@@ -100,7 +100,7 @@ final class VirtualRecording {
             lateWork =
                     List.of(
                             LateWork.note(
-                                    longer.rules().settle(),
+                                    longer.rules().waits().settle(),
                                     Patience.settle(plan.spec(), plan.rules()),
                                     missing.get()));
         }

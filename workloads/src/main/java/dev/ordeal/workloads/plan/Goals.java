@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,9 +66,9 @@ public final class Goals {
                                 variants.stream().allMatch(Fault::aimsAtTheLeader)));
     }
 
-    /// Empty for plans of earlier releases, which keep their rules.
+    /// Returns what a run of this plan has to reach; empty if the plan records no goal.
     public static Optional<Goal> of(Scenario scenario) {
-        if (scenario.rules().predates(9)) {
+        if (scenario.rules().has(ReplaySetting.HISTORY_OMITS_GOAL)) {
             return Optional.empty();
         }
         long longTimeout = scenario.timing() == null ? 0 : scenario.timing().loadTimeoutNanos();

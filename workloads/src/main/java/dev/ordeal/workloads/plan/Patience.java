@@ -2,6 +2,7 @@ package dev.ordeal.workloads.plan;
 
 import dev.ordeal.nemesis.system.FinalChecks;
 import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -53,7 +54,9 @@ public record Patience(Duration ofDeclared, Duration ofPrograms, Duration ofProg
     }
 
     private static Duration bound(RunSpec spec, RunRules rules) {
-        return spec.cluster().isVirtual() && !rules.isImpatient() ? IN_VIRTUAL_TIME : IN_REAL_TIME;
+        return spec.cluster().isVirtual() && !rules.waits().isImpatient()
+                ? IN_VIRTUAL_TIME
+                : IN_REAL_TIME;
     }
 
     /// The check of compatible versions waits like a declared one.
@@ -100,14 +103,14 @@ public record Patience(Duration ofDeclared, Duration ofPrograms, Duration ofProg
                         .filter(own -> !own.last().isEmpty() || !own.checks().declared().isEmpty())
                         .map(OwnLoad::settle)
                         .orElse(Duration.ZERO);
-        return rules.hasLegacyReads() || runsAgain(spec)
+        return rules.has(ReplaySetting.FINAL_READS_WAIT_FOR_SETTLE) || runsAgain(spec)
                 ? Collections.max(List.of(described, plannedWait(spec, rules)))
                 : described;
     }
 
     /// How long after healing a run reads once more although nothing is missing; zero: it does not.
     public static Duration plannedWait(RunSpec spec, RunRules rules) {
-        return Collections.min(List.of(rules.settle(), of(spec, rules).ofWork()));
+        return Collections.min(List.of(rules.waits().settle(), of(spec, rules).ofWork()));
     }
 
     /// Whether a later read needs a run of its own.
@@ -117,8 +120,8 @@ public record Patience(Duration ofDeclared, Duration ofPrograms, Duration ofProg
 
     /// The same plan as it runs first: it reads soon after healing.
     public static Scenario withoutPause(Scenario plan) {
-        return !plan.rules().settle().isZero()
-                        && !plan.rules().hasLegacyReads()
+        return !plan.rules().waits().settle().isZero()
+                        && !plan.rules().has(ReplaySetting.FINAL_READS_WAIT_FOR_SETTLE)
                         && runsAgain(plan.spec())
                 ? plan.withRules(plan.rules().withSettle(Duration.ZERO))
                 : plan;
@@ -133,7 +136,7 @@ public record Patience(Duration ofDeclared, Duration ofPrograms, Duration ofProg
 
     /// The same plan with a longer pause; empty if it has the longest. A run costs more than a read, so the steps are larger.
     public static Optional<Scenario> longer(Scenario plan) {
-        Duration waited = plan.rules().settle();
+        Duration waited = plan.rules().waits().settle();
         return READS.stream()
                 .filter(time -> time.compareTo(waited) > 0 && time.compareTo(IN_REAL_TIME) >= 0)
                 .filter(time -> time.compareTo(of(plan).ofPrograms) <= 0)
@@ -143,15 +146,20 @@ public record Patience(Duration ofDeclared, Duration ofPrograms, Duration ofProg
 
     /// The same plan with a short wait for late work, which is much cheaper to run; empty if its wait is short already.
     public static Optional<Scenario> shortened(Scenario plan) {
-        Duration settle = Collections.min(List.of(plan.rules().settle(), IN_REAL_TIME));
+        Waits waits = plan.rules().waits();
+        Duration settle = Collections.min(List.of(waits.settle(), IN_REAL_TIME));
         return plan.spec().finalChecks().mayWait() && of(plan).longest().compareTo(IN_REAL_TIME) > 0
-                ? Optional.of(plan.withRules(plan.rules().withSettle(settle).withImpatience(true)))
+                ? Optional.of(withWaits(plan, waits.withSettle(settle).withImpatience(true)))
                 : Optional.empty();
     }
 
     /// A [#shortened] plan that waits for late work as usual.
     public static Scenario restored(Scenario plan) {
-        return plan.withRules(plan.rules().withImpatience(false));
+        return withWaits(plan, plan.rules().waits().withImpatience(false));
+    }
+
+    private static Scenario withWaits(Scenario plan, Waits waits) {
+        return plan.withRules(plan.rules().with(waits));
     }
 
     /// A duplicate can come late too, so some tries of a search read again later.

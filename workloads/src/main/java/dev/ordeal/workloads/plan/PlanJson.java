@@ -52,7 +52,7 @@ import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
-import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.workload.Workload;
 import java.io.IOException;
@@ -69,32 +69,9 @@ import org.jspecify.annotations.Nullable;
 /// Writes and reads `plan.json`, the text form of a scenario. Each setting, strike and operation has its own line.
 ///
 /// The names of record components are the names of the fields, so a new component or kind of fault needs no change here. Increase
-/// [#VERSION] if an older Ordeal would misread the new form.
+/// [#VERSION] if an older Ordeal would misread the new form. [OldPlans] converts the plans of older versions.
 public final class PlanJson {
-    static final int VERSION = 9;
-
-    /// The oldest version that this class reads. It has no field for the system, and other names for the arguments of operations.
-    /// Version 3 has no retries, no limits of sessions and files, no stragglers, and no strikes that wait for a moment. Version 4 has no
-    /// kind of disk, no timing and no triggers. Version 5 has no rules, and lists all demands. Version 6 has no date and no episodes, and
-    /// its checks [read in another way][RunRules#hasLegacyReads]. Version 7 [has short waits][RunRules#hasShortWaits], and no upgrades.
-    /// For later differences, the code asks [RunRules#predates].
-    private static final int MIN_VERSION = 2;
-
-    /// The rules that a plan has only if they differ from the default.
-    private static final List<String> OPTIONAL_RULES =
-            List.of(
-                    "settle",
-                    "isImpatient",
-                    "date",
-                    "hasLegacyReads",
-                    "hasShortWaits",
-                    "keptLogLines",
-                    "retiresKeys",
-                    "claim",
-                    "plannedInVersion");
-
-    /// The settings of nodes that came with version 4.
-    private static final List<String> ADDED = List.of("maxSessions", "segmentBytes");
+    static final int VERSION = 10;
 
     /// The settings that a plan of this version may lack, because they are newer. Without them, the usual ones hold.
     private static final List<String> LATER = List.of("bufferedBytes", "limits");
@@ -151,7 +128,7 @@ public final class PlanJson {
             @JsonSetter(nulls = Nulls.SET) @JsonInclude(JsonInclude.Include.NON_NULL)
                     @Nullable Timing timing,
             RunSpec spec,
-            RunRules rules,
+            ObjectNode rules,
             JsonNode conditions,
             List<Delivery> deliveries,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RequestedFault> requestedFaults,
@@ -254,6 +231,7 @@ public final class PlanJson {
                         Duration.class,
                         LocalDate.class,
                         ClusterKind.class,
+                        ReplaySetting.class,
                         DiskKind.class)) {
             words.addSerializer(type, ToStringSerializer.instance);
         }
@@ -267,6 +245,8 @@ public final class PlanJson {
                 ClusterKind.class, word(it -> known(ClusterKind.named(it), "cluster", it)));
         words.addDeserializer(
                 DiskKind.class, word(it -> known(DiskKind.named(it), "kind of disk", it)));
+        words.addDeserializer(
+                ReplaySetting.class, word(it -> known(ReplaySetting.named(it), "setting", it)));
         words.addDeserializer(Operation.class, deserializer(PlanJson::operation));
         words.addSerializer(Course.class, new CourseSerializer());
         words.addDeserializer(Course.class, deserializer(PlanJson::course));
@@ -379,7 +359,7 @@ public final class PlanJson {
                         scenario.disk(),
                         scenario.timing(),
                         scenario.spec(),
-                        scenario.rules(),
+                        RulesJson.write(scenario.rules()),
                         ConditionsJson.tree(scenario.conditions()),
                         scenario.deliveries(),
                         plan.requests().entries(),
@@ -398,12 +378,6 @@ public final class PlanJson {
         }
         if (scenario.rules().equals(RunRules.DEFAULT)) {
             tree.remove("rules");
-        } else {
-            ObjectNode defaults = JSON.valueToTree(RunRules.DEFAULT);
-            ObjectNode rules = tree.withObjectProperty("rules");
-            OPTIONAL_RULES.stream()
-                    .filter(rule -> rules.path(rule).equals(defaults.path(rule)))
-                    .forEach(rules::remove);
         }
         return tree;
     }
@@ -417,6 +391,7 @@ public final class PlanJson {
 
     /// Reads a scenario from a [parsed][#parse] plan, which it modifies.
     public static Scenario read(ObjectNode json) {
+        OldPlans.convert(json);
         try {
             PlanFile it = JSON.treeToValue(completed(json), PlanFile.class);
             Tuning tuning = SimulatedSystems.tuning(it.spec.system());
@@ -430,7 +405,13 @@ public final class PlanJson {
                             it.episodes,
                             new FaultRequests(it.requestedFaults, /* mayAddStrikes= */ false));
             return new Scenario(
-                    it.spec, conditions, it.deliveries, plan, it.disk, it.timing, it.rules);
+                    it.spec,
+                    conditions,
+                    it.deliveries,
+                    plan,
+                    it.disk,
+                    it.timing,
+                    RulesJson.read(it.rules));
         } catch (JacksonException e) {
             throw new IllegalArgumentException(problem(e), e);
         }
@@ -456,7 +437,7 @@ public final class PlanJson {
         return file.generatedDemands.generate(file.spec.workload());
     }
 
-    /// Adds what a plan leaves out: empty lists of retries, the default rules, and what older versions do not have.
+    /// Adds what a plan leaves out: empty lists, and the fields that have their default value.
     private static JsonNode completed(ObjectNode plan) {
         plan.putIfAbsent("disk", TextNode.valueOf(DiskKind.LENIENT.toString()));
         complete(plan.path("arrivals"), "retries", JSON.createArrayNode());
@@ -475,36 +456,11 @@ public final class PlanJson {
         plan.putIfAbsent("requestedFaults", JSON.createArrayNode());
         plan.putIfAbsent("demands", JSON.createArrayNode());
         plan.putIfAbsent("generatedDemands", NullNode.instance);
-        plan.putIfAbsent(
-                "rules", JSON.<ObjectNode>valueToTree(RunRules.DEFAULT).remove(OPTIONAL_RULES));
-        if (plan.path("rules") instanceof ObjectNode rules) {
-            ObjectNode defaults = JSON.valueToTree(RunRules.DEFAULT);
-            String workload = plan.at("/spec/workload").asText();
-            if (plan.path("version").intValue() < 7
-                    && List.of(OwnLoad.OPERATIONS, OwnLoad.TESTS).contains(workload)) {
-                rules.put("hasLegacyReads", true);
-            }
-            if (plan.path("version").intValue() < 8
-                    && RunSpec.ClusterKind.named(plan.at("/spec/cluster").asText())
-                            .filter(RunSpec.ClusterKind::isRealTime)
-                            .isPresent()) {
-                rules.put("hasShortWaits", true);
-            }
-            rules.putIfAbsent("plannedInVersion", plan.path("version"));
-            OPTIONAL_RULES.forEach(rule -> rules.putIfAbsent(rule, defaults.path(rule)));
-        }
+        plan.putIfAbsent("rules", JSON.createObjectNode());
         if (plan.path("spec") instanceof ObjectNode spec) {
             OptionsJson.complete(spec);
             spec.putIfAbsent("upgradeFrom", NullNode.instance);
             complete(List.of(spec.path("upgradeFrom")), "refusedPaths", JSON.createArrayNode());
-        }
-        if (plan.path("version").intValue() < 4
-                && plan.path("spec") instanceof ObjectNode spec
-                && plan.path("conditions") instanceof ObjectNode conditions) {
-            spec.putIfAbsent("system", TextNode.valueOf(RunSpec.DEFAULT_SYSTEM));
-            Tuning usual = SimulatedSystems.tuning(spec.path("system").asText());
-            ObjectNode added = JSON.<ObjectNode>valueToTree(usual).retain(ADDED);
-            added.properties().forEach(it -> conditions.putIfAbsent(it.getKey(), it.getValue()));
         }
         if (plan.path("conditions") instanceof ObjectNode conditions) {
             conditions.putIfAbsent("stragglers", DoubleNode.valueOf(0));
@@ -550,15 +506,16 @@ public final class PlanJson {
             throw new IllegalArgumentException(
                     "this is not a plan: it does not begin with its version");
         }
-        if (version.longValue() < MIN_VERSION || version.longValue() > VERSION) {
+        if (version.longValue() < OldPlans.MIN_VERSION || version.longValue() > VERSION) {
             throw new IllegalArgumentException(
                     "this plan has version %s, but this Ordeal reads only versions %s to %s"
-                            .formatted(version, MIN_VERSION, VERSION));
+                            .formatted(version, OldPlans.MIN_VERSION, VERSION));
         }
         return (ObjectNode) plan;
     }
 
-    private static String problem(JacksonException e) {
+    /// Describes an error in one line, with its place in the file.
+    static String problem(JacksonException e) {
         String where = e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ";
         if (e instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
             where = path(mapping);

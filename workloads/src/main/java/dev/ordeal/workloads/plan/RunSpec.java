@@ -25,6 +25,7 @@ import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.RepeatedRequests;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
@@ -425,9 +426,9 @@ public record RunSpec(
                 && hasShapeOfApplication();
     }
 
-    /// The same for a stored plan. Before version 9, a leader in the logs did not count.
+    /// The same for a plan whose rules may say that a leader in the logs does not count.
     boolean testsApplication(RunRules rules) {
-        return (rules.predates(9) && findsLeaderInLogs())
+        return (rules.has(ReplaySetting.NO_LEADER_FROM_LOGS) && findsLeaderInLogs())
                 ? hasShapeOfApplication()
                 : testsApplication();
     }

@@ -14,6 +14,7 @@ import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.system.Claims;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.workload.KeyLifetime;
 import dev.ordeal.workloads.workload.OperationMix;
 import java.nio.file.Path;
@@ -125,14 +126,14 @@ public record Scenario(
 
     /// The checks that judge a run of this scenario.
     public List<String> checks() {
-        return spec.checks(rules.claim()).stream()
-                .filter(check -> !rules.ignoredChecks().contains(check) && applies(check))
+        return spec.checks(rules.judging().claim()).stream()
+                .filter(check -> !rules.judging().ignoredChecks().contains(check) && applies(check))
                 .toList();
     }
 
     /// The name of the check for reads that may lag, also if it is ignored; empty if they must not.
     public Optional<String> staleReadsCheck() {
-        return spec.staleReadsCheck(rules.claim());
+        return spec.staleReadsCheck(rules.judging().claim());
     }
 
     /// Whether the final reads ask every node, until each key has settled. Nodes that record their logs are compared
@@ -140,7 +141,7 @@ public record Scenario(
     public boolean settlesFinalReads() {
         return staleReadsCheck().isPresent()
                 || (Claims.readsMayLag(spec.workload().name())
-                        && !rules.predates(9)
+                        && !rules.has(ReplaySetting.FINAL_READS_ASK_ONE_NODE)
                         && !spec.nodesRecordElections());
     }
 
@@ -216,7 +217,9 @@ public record Scenario(
         boolean mayRetire =
                 KeyLifetime.of(spec.workload()).isPresent() && spec.userChecks().isEmpty();
         return withRules(
-                isLong && mayRetire ? rules.retiringKeys() : rules.retiringKeysIfReadsLag(spec));
+                isLong && mayRetire
+                        ? rules.with(rules.settings().retiringKeys())
+                        : rules.retiringKeysIfReadsLag(spec));
     }
 
     /// The same scenario with these checks ignored, too.
@@ -227,7 +230,9 @@ public record Scenario(
     /// The same scenario, judged by this check alone.
     public Scenario checkingOnly(String check) {
         return ignoring(
-                spec.checks(rules.claim()).stream().filter(other -> !other.equals(check)).toList());
+                spec.checks(rules.judging().claim()).stream()
+                        .filter(other -> !other.equals(check))
+                        .toList());
     }
 
     public Scenario on(RunSpec.ClusterKind kind) {

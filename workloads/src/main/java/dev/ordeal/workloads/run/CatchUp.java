@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.workload.Workload;
@@ -42,7 +43,7 @@ final class CatchUp {
     }
 
     static boolean isNeeded(Scenario scenario, Cluster cluster) {
-        return !scenario.rules().predates(9)
+        return !scenario.rules().has(ReplaySetting.HEALING_IGNORES_FOLLOWERS)
                 && !scenario.spec().workload().name().equals(OwnLoad.TESTS)
                 && cluster.loggedIndexes().values().stream().anyMatch(index -> index >= 0)
                 && scenario.checks().stream()

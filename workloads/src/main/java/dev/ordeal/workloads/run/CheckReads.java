@@ -47,7 +47,7 @@ final class CheckReads {
         this.limitNanos = limitNanos;
     }
 
-    /// For plans before version 7.
+    /// Makes these reads disregard the time that a server names in `Retry-After`.
     CheckReads ignoringRetryAfter() {
         honoursRetryAfter = false;
         return this;

@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Retry;
 import dev.ordeal.workloads.plan.RunPlan;
@@ -143,13 +144,18 @@ final class Clients implements AutoCloseable {
         }
     }
 
-    /// Turns on what the clients of a described system do since version 9 of plans.
+    /// Lets the clients of a described system notice unreadable answers, and move away from a node that refuses them.
     void adaptToAnswers(Scenario scenario) {
-        if (scenario.rules().predates(9) || cluster.sessions().isEmpty()) {
+        if (cluster.sessions().isEmpty()) {
             return;
         }
         boolean isBuiltIn = spec.workload().own().isEmpty();
-        unreadable = isBuiltIn ? new UnreadableAnswers() : null;
+        unreadable =
+                isBuiltIn
+                                && !scenario.rules()
+                                        .has(ReplaySetting.CLIENTS_TOLERATE_UNREADABLE_ANSWERS)
+                        ? new UnreadableAnswers()
+                        : null;
         // A log-in, an episode and a test command belong to their node.
         boolean mayMove =
                 isBuiltIn
@@ -158,7 +164,9 @@ final class Clients implements AutoCloseable {
                                 && scenario.plan().episodes().isEmpty()
                                 && !cluster.sessions().orElseThrow().hasAccounts());
         seekers =
-                mayMove && spec.versionComparison().isEmpty()
+                mayMove
+                                && spec.versionComparison().isEmpty()
+                                && !scenario.rules().has(ReplaySetting.CLIENTS_STAY_ON_THEIR_NODE)
                         ? new LeaderSeekers(slots.subList(0, regular), nodes.size())
                         : null;
     }

@@ -5,6 +5,7 @@ import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.Scenario;
 import java.time.Duration;
@@ -28,8 +29,6 @@ final class FinalRounds {
     private final List<String> ignored;
     private final Patience patience;
 
-    private final boolean hasLegacyReads;
-
     /// Judges each round, which then includes the operations of the end; null: these run only once.
     private final @Nullable Function<DraftHistory, List<Finding>> programs;
 
@@ -46,10 +45,8 @@ final class FinalRounds {
         this.programs = programs;
         draft = recorder.beginDraft();
         declared = plan.spec().finalChecks().declared();
-        ignored = plan.rules().ignoredChecks();
+        ignored = plan.rules().judging().ignoredChecks();
         patience = Patience.of(plan);
-
-        hasLegacyReads = plan.rules().hasLegacyReads();
     }
 
     /// @param waited the pause since healing
@@ -82,7 +79,7 @@ final class FinalRounds {
                 checks.stream().map(check -> check.allReads(history)).toList();
         List<DeclaredCheck.Read> required =
                 all.stream().flatMap(each -> each.required().stream()).toList();
-        if (hasLegacyReads) {
+        if (plan.rules().has(ReplaySetting.CHECKS_SEND_ONLY_REQUIRED_READS)) {
             return reads.get().ignoringRetryAfter().run(required);
         }
         List<DeclaredCheck.Read> optional =
@@ -104,7 +101,7 @@ final class FinalRounds {
 
     private CompletableFuture<Void> waitFor(ReadSchedule.Wait wait) {
         draft.drop(
-                !hasLegacyReads
+                !plan.rules().has(ReplaySetting.CHECKS_REPEAT_ALL_READS)
                         ? Set.of(DraftHistory.Part.WORKLOAD)
                         : Set.of(DraftHistory.Part.WORKLOAD, DraftHistory.Part.CHECK_READ));
         return sleep(cluster, wait.length())

@@ -4,6 +4,7 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.LateWork;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.Scenario;
 import java.time.Duration;
@@ -40,7 +41,7 @@ final class ReadSchedule {
         declared = plan.spec().finalChecks().declared();
         patience = Patience.of(plan);
         plannedWait = Patience.plannedWait(plan.spec(), plan.rules());
-        alwaysReadsAll = plan.rules().hasLegacyReads();
+        alwaysReadsAll = plan.rules().has(ReplaySetting.CHECKS_REPEAT_ALL_READS);
     }
 
     Step first() {

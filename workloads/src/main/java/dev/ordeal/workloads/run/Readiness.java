@@ -42,7 +42,7 @@ final class Readiness {
         this.spec = scenario.spec();
         this.workload = spec.workload();
         this.plan = scenario.plan();
-        this.startTimeout = scenario.rules().startTimeout();
+        this.startTimeout = scenario.rules().waits().startTimeout();
         this.cluster = cluster;
         this.scheduler = cluster.scheduler();
         this.polling = new Polling(scheduler);

@@ -62,13 +62,13 @@ final class Recorder {
     private @Nullable List<Consumer<HistoryLog>> kept;
     private @Nullable List<Consumer<HistoryLog>> outline;
 
-    /// Null for plans of earlier releases, whose histories must not get new kinds of events.
+    /// Null if the plan records no goal. The history then has no events about the start and the impact of strikes either.
     private final @Nullable Goal goal;
 
     private @Nullable String leader;
     private boolean wasDisturbed;
     private boolean recordsOperations = true;
-    private boolean hasLegacyFlows;
+    private boolean omitsInterruptedFlows;
     private RunPhase phase = RunPhase.START;
     private long lastNanos = Long.MIN_VALUE;
 
@@ -115,9 +115,9 @@ final class Recorder {
         };
     }
 
-    /// Writes only the `flow` events that runs of plans before version 7 have.
-    void useLegacyFlows() {
-        hasLegacyFlows = true;
+    /// Leaves out the `flow` events that only tell how far an interrupted flow got.
+    void omitInterruptedFlows() {
+        omitsInterruptedFlows = true;
     }
 
     /// Leaves all further operations out of the history. Call it while none is open.
@@ -265,7 +265,7 @@ final class Recorder {
     /// The requests of an open operation.
     void flow(Map<String, @Nullable Object> requests) {
         if (recordsOperations
-                && !(hasLegacyFlows && FlowRequests.of(requests).isOnlyInterrupted())) {
+                && !(omitsInterruptedFlows && FlowRequests.of(requests).isOnlyInterrupted())) {
             add(now -> new NemesisEvent.Foreign(now, ClientSessions.FLOW, requests));
         }
     }

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.run;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.reach.Reach;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -35,7 +36,7 @@ final class RecoveryWait {
     }
 
     static RecoveryWait of(Scenario scenario, Clients clients) {
-        if (scenario.rules().hasShortWaits()) {
+        if (scenario.rules().has(ReplaySetting.FAULTS_WAIT_BRIEFLY)) {
             return brief(() -> clients.ok);
         }
         boolean isDescribed = scenario.spec().workload().own().isPresent();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// something is also sent after itself.
 final class RequestPaths {
     private final SerialCheck comparison;
-    private final boolean isLegacy;
+    private final boolean repeatsNothing;
 
     /// Those that have not failed at their place in the description.
     private final List<String> operations = new ArrayList<>();
@@ -21,10 +21,10 @@ final class RequestPaths {
     private final Set<List<String>> failedPaths = new HashSet<>();
     private final Set<String> unrepeatable = new HashSet<>();
 
-    /// @param isLegacy for the plans up to format 8, which repeat nothing, and end a path with a read only if it is the last operation
-    RequestPaths(SerialCheck comparison, boolean isLegacy) {
+    /// @param repeatsNothing whether no operation is sent twice or at another place, and a path ends with a read only if that is the last operation
+    RequestPaths(SerialCheck comparison, boolean repeatsNothing) {
         this.comparison = comparison;
-        this.isLegacy = isLegacy;
+        this.repeatsNothing = repeatsNothing;
         comparison.requests().stream()
                 .map(SerialCheck.Request::operation)
                 .distinct()
@@ -36,11 +36,11 @@ final class RequestPaths {
         List<List<String>> paths = new ArrayList<>();
         for (int length = 1; length <= operations.size(); length++) {
             List<String> path = List.copyOf(operations.subList(0, length));
-            if (!isLegacy || changes(path.getLast()) || length == operations.size()) {
+            if (!repeatsNothing || changes(path.getLast()) || length == operations.size()) {
                 paths.add(path);
             }
         }
-        if (isLegacy) {
+        if (repeatsNothing) {
             return paths;
         }
         for (String operation : displaced) {

@@ -61,7 +61,7 @@ final class RunKeys {
                 KeyLifetime.of(spec.workload())
                         .map(usual -> readsLag ? usual.withLaggingReads(operations) : usual)
                         .orElse(null);
-        if (lifetime == null || !scenario.rules().retiresKeys()) {
+        if (lifetime == null || !scenario.rules().settings().retiresKeys()) {
             return completedFuture(null);
         }
         FreshKeyTrial trial =

@@ -16,6 +16,7 @@ import dev.ordeal.nemesis.cluster.RunThreads;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.RunPlan;
@@ -129,8 +130,8 @@ public final class Runner {
         this.faultsOver = plan.upgrade().isPresent() || hasOvertime ? loadOver.copy() : loadOver;
         this.recorder =
                 new Recorder(history, scheduler, originNanos, Goals.of(scenario).orElse(null));
-        if (scenario.rules().hasLegacyReads()) {
-            recorder.useLegacyFlows();
+        if (scenario.rules().has(ReplaySetting.HISTORY_OMITS_INTERRUPTED_FLOWS)) {
+            recorder.omitInterruptedFlows();
         }
         boolean recordsGaps = cluster.tellsLeaders() && !spec.nodesRecordElections();
         this.leaders = new LeaderWatch(cluster, recorder, recordsGaps);

@@ -208,7 +208,7 @@ public final class Trial {
 
     /// A proxy accepts connections before the application behind it does.
     private void sendWhenStarted(Operation first) {
-        long deadline = loop.nanos() + plan.rules().startTimeout().toNanos();
+        long deadline = loop.nanos() + plan.rules().waits().startTimeout().toNanos();
         while (Transcript.mayBeStarting(send(first)) && loop.nanos() < deadline) {
             sleep(START_RETRY);
         }

@@ -10,6 +10,7 @@ import dev.ordeal.checker.serial.VersionBatch.Stage;
 import dev.ordeal.checker.serial.VersionCheck;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
@@ -75,7 +76,7 @@ final class VersionProbes implements Rollout.Probes {
         time = new LoadTime(cluster.scheduler(), new CompletableFuture<>());
         scripts = new KeyScripts(plan, cluster, clients, time);
         counts = plan.onlyComparesVersions();
-        usesOldObjects = !plan.rules().predates(9);
+        usesOldObjects = !plan.rules().has(ReplaySetting.VERSION_CHECK_USES_ONLY_FRESH_KEYS);
         Duration usual = spec.cluster().isVirtual() ? SETTLE_IN_SIMULATION : SETTLE_IN_REAL_TIME;
         settle = comparison.waits() ? usual : spec.workload().own().orElseThrow().settle();
         patience = Patience.ofVersionCheck(plan);

@@ -18,9 +18,9 @@ import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Explorable;
-import dev.ordeal.nemesis.system.ReplaysOldPlans;
 import dev.ordeal.nemesis.system.SystemOption;
 import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.nemesis.system.TakesReplaySettings;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -73,9 +73,9 @@ public final class LiveClusters {
         ClusterSpec wanted =
                 new ClusterSpec(spec.nodes(), directory, system(scenario), spec.seed())
                         .withDiskKind(scenario.disk())
-                        .withStartTimeout(scenario.rules().startTimeout())
-                        .allowing(scenario.rules().allowedFailures())
-                        .failingOn(scenario.rules().keptLogLines());
+                        .withStartTimeout(scenario.rules().waits().startTimeout())
+                        .allowing(scenario.rules().judging().allowedFailures())
+                        .failingOn(scenario.rules().judging().keptLogLines());
         if (scenario.plan().upgrade().isPresent()) {
             wanted = wanted.upgrading(versions(spec, wanted.system()));
         }
@@ -100,8 +100,8 @@ public final class LiveClusters {
                         .or(() -> Systems.named(spec.system()))
                         .orElseThrow();
         TestedSystem configured = configured(system, spec);
-        return configured instanceof ReplaysOldPlans versioned
-                ? versioned.forPlanVersion(scenario.rules().plannedInVersion())
+        return configured instanceof TakesReplaySettings adjustable
+                ? adjustable.withReplaySettings(scenario.rules().settings().replaySettings())
                 : configured;
     }
 

@@ -50,7 +50,7 @@ public record RunInputs(
     /// To be called after the run.
     public static void write(RunDirectory directory, Scenario scenario) {
         RunSpec spec = scenario.spec();
-        List<String> allowed = scenario.rules().allowedFailures();
+        List<String> allowed = scenario.rules().judging().allowedFailures();
         Map<String, String> versions =
                 new TreeMap<>(Map.of("Ordeal", BUILD, "Java", Runtime.version().toString()));
         List<Path> plugins = RunOrigin.loadedPlugins();

@@ -19,6 +19,7 @@ import dev.ordeal.checker.history.HistoryWriter;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.checker.serial.VersionCheck;
 import dev.ordeal.nemesis.system.CheckProgram;
+import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.plan.Patience;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param declared null in older records
 /// @param programsWaitSeconds and `declaredWaitSeconds`: the run's [Patience]
-/// @param waitsWhateverTheWords false in older records and for older plans, where the words of a program's violation decide
+/// @param waitsWhateverTheWords false if the words of a program's violation decide
 /// @param earlier by the names of the checks; null in older records
 /// @param serial null unless the run has serial episodes
 /// @param comparesVersions whether the run has the [VersionCheck]
@@ -127,7 +128,7 @@ public record UserChecks(
                 spec.finalChecks().declared(),
                 patience.ofPrograms().toSeconds(),
                 patience.ofDeclared().toSeconds(),
-                !plan.rules().hasLegacyReads(),
+                !plan.rules().has(ReplaySetting.WORDING_DECIDES_LATENESS),
                 earlier,
                 plan.serialCheck().orElse(null),
                 spec.versionComparison().isPresent());

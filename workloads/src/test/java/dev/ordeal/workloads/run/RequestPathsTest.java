@@ -29,7 +29,7 @@ final class RequestPathsTest {
 
     @Test
     void anOperationThatFailsAtItsPlaceIsSentWhereItWorks() {
-        assertThat(afterWarmUp(new RequestPaths(ARCHIVE, /* isLegacy= */ false)))
+        assertThat(afterWarmUp(new RequestPaths(ARCHIVE, /* repeatsNothing= */ false)))
                 .containsExactlyInAnyOrder(
                         List.of("archive"),
                         List.of("archive", "archive"),
@@ -40,7 +40,7 @@ final class RequestPathsTest {
 
     @Test
     void anOldPlanLeavesItOut() {
-        assertThat(afterWarmUp(new RequestPaths(ARCHIVE, /* isLegacy= */ true)))
+        assertThat(afterWarmUp(new RequestPaths(ARCHIVE, /* repeatsNothing= */ true)))
                 .containsExactly(List.of("archive"));
     }
 

@@ -109,17 +109,24 @@ final class RunKeysTest {
     @Test
     void aStoredPlanSaysWhetherItsKeysRetire() {
         assertThat(PlanJson.write(plan(1))).doesNotContain("retiresKeys");
-        assertThat(PlanJson.read(PlanJson.write(plan(1))).rules().retiresKeys()).isFalse();
+        assertThat(PlanJson.read(PlanJson.write(plan(1))).rules().settings().retiresKeys())
+                .isFalse();
         assertThat(
                         PlanJson.read(PlanJson.write(plan(1).retiringKeysIfLong()))
                                 .rules()
+                                .settings()
                                 .retiresKeys())
                 .isTrue();
     }
 
     @Test
     void aShortRunKeepsItsKeys() {
-        assertThat(plan(1).until(30_000_000_000L).retiringKeysIfLong().rules().retiresKeys())
+        assertThat(
+                        plan(1).until(30_000_000_000L)
+                                .retiringKeysIfLong()
+                                .rules()
+                                .settings()
+                                .retiresKeys())
                 .isFalse();
     }
 }

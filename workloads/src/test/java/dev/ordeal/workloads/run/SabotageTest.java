@@ -382,7 +382,7 @@ final class SabotageTest {
         String text = PlanJson.write(plan.withStrikes(plan.strikes()));
         Run run =
                 runOnce(
-                        PlanJson.read(text.replace("\"version\": 9", "\"version\": 8")),
+                        PlanJson.read(text.replace("\"version\": 10", "\"version\": 8")),
                         Sabotage.LINKS_ARE_BYPASSED.spoil);
 
         assertValid(run);

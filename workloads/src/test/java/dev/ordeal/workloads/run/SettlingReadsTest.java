@@ -57,7 +57,9 @@ final class SettlingReadsTest {
                         .spec();
         Scenario plan = Scenario.of(spec, Simulation.calm(LateFaultsTest.SPEC));
         return PlanJson.read(
-                PlanJson.write(plan.withRules(plan.rules().claiming(claim)).retiringKeysIfLong()));
+                PlanJson.write(
+                        plan.withRules(plan.rules().with(plan.rules().judging().claiming(claim)))
+                                .retiringKeysIfLong()));
     }
 
     private static Run run(Scenario plan, Consumer<ToyStore> setUp) {

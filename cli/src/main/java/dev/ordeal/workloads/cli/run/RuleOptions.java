@@ -54,12 +54,13 @@ final class RuleOptions {
                     !Claims.readsMayLag(spec.workload().name()),
                     "--claim is for the workloads register and kv, not for %s",
                     spec.workload().name());
-            claimed = stored.claiming(claim);
+            claimed = stored.with(stored.judging().claiming(claim));
         }
         RunRules rules =
-                claimed.ignoring(ignore.checks(spec.checks(claimed.claim())))
+                claimed.ignoring(ignore.checks(spec.checks(claimed.judging().claim())))
                         .withStartTimeout(
-                                Objects.requireNonNullElse(startTimeout, stored.startTimeout()));
+                                Objects.requireNonNullElse(
+                                        startTimeout, stored.waits().startTimeout()));
         try {
             return rules.allowing(allowed);
         } catch (IllegalArgumentException e) {

@@ -232,7 +232,7 @@ final class LateWorkIT {
         Files.writeString(
                 plan,
                 Files.readString(directory.resolve("results/latest/plan.json"))
-                        .replace("\"version\": 9", "\"version\": 6"));
+                        .replace("\"version\": 10", "\"version\": 6"));
         ordeal(0, "replay DIR/old.json --results DIR/again");
         assertThat(directory.resolve("again/latest/history.jsonl"))
                 .content()

@@ -253,7 +253,7 @@ final class LateMessagesIT {
                 2,
                 "replay "
                         + Files.writeString(
-                                file, plan.replace("\"version\": 9", "\"version\": 8")));
+                                file, plan.replace("\"version\": 10", "\"version\": 8")));
         assertThat(latest("history.jsonl")).content().contains("its event did not come");
     }
 

@@ -124,7 +124,7 @@ public record Space(
     /// Whether the description turns the serial check on, and this search is to make it.
     boolean checksSerially() {
         return base.finalChecks().serialCheck().isPresent()
-                && !rules.ignoredChecks().contains(SerialCheck.NAME)
+                && !rules.judging().ignoredChecks().contains(SerialCheck.NAME)
                 && around == null
                 && base.upgradeFrom() == null;
     }
@@ -132,7 +132,7 @@ public record Space(
     /// The checks that the user has written, and does not ignore.
     List<String> ownChecks() {
         return base.userChecks().stream()
-                .filter(check -> !rules.ignoredChecks().contains(check))
+                .filter(check -> !rules.judging().ignoredChecks().contains(check))
                 .filter(check ->
                         base.finalChecks().serial() == null || !check.equals(SerialCheck.NAME))
                 .toList();
