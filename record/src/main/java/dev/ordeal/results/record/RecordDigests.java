@@ -1,7 +1,10 @@
 package dev.ordeal.results.record;
 
 import dev.ordeal.checker.commit.NodeStreams;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +29,8 @@ public record RecordDigests(String ended, Map<String, Digest> files) {
 
     private static final int SMALLEST_BLOCK = 64;
 
+    private static final int BUFFER_BYTES = 1 << 16;
+
     public RecordDigests {
         files = Collections.unmodifiableMap(new TreeMap<>(files));
     }
@@ -39,35 +44,65 @@ public record RecordDigests(String ended, Map<String, Digest> files) {
             blocks = List.copyOf(blocks);
         }
 
-        static Digest of(byte[] content) {
-            int size = Math.max(SMALLEST_BLOCK, content.length / BLOCKS + 1);
-            int line = content.length - 1;
-            while (line > 0 && content[line - 1] != '\n') {
-                line--;
-            }
-            return new Digest(content.length, Math.max(0, line), size, blocks(content, size));
+        static Digest of(Path file) throws IOException {
+            long size = Files.size(file);
+            int blockSize = Math.clamp(size / BLOCKS + 1, SMALLEST_BLOCK, Integer.MAX_VALUE);
+            return new Digest(
+                    size, findLastLine(file, size), blockSize, checksums(file, size, blockSize));
         }
 
-        State compare(byte[] content) {
-            List<Long> now = blocks(content, blockSize);
-            if (content.length == size) {
-                return blocks.equals(now) ? State.SAME : State.CHANGED;
+        State compare(Path file) throws IOException {
+            long length = Files.size(file);
+            List<Long> current = checksums(file, length, blockSize);
+            if (length == size) {
+                return blocks.equals(current) ? State.SAME : State.CHANGED;
             }
             // The last block may have lost a part.
-            int whole = content.length / blockSize;
-            boolean prefix =
-                    content.length < size && blocks.subList(0, whole).equals(now.subList(0, whole));
-            return !prefix ? State.CHANGED : content.length > lastLine ? State.TORN : State.CUT;
+            int whole = (int) (length / blockSize);
+            if (length > size || !blocks.subList(0, whole).equals(current.subList(0, whole))) {
+                return State.CHANGED;
+            }
+            return length > lastLine ? State.TORN : State.CUT;
         }
 
-        private static List<Long> blocks(byte[] content, int blockSize) {
-            List<Long> blocks = new ArrayList<>();
-            for (int from = 0; from < content.length; from += blockSize) {
-                CRC32 crc = new CRC32();
-                crc.update(content, from, Math.min(blockSize, content.length - from));
-                blocks.add(crc.getValue());
+        /// Returns the offset after the last line break that is not the file's last byte.
+        private static long findLastLine(Path file, long size) throws IOException {
+            try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
+                byte[] buffer = new byte[BUFFER_BYTES];
+                for (long end = size - 1; end > 0; end -= BUFFER_BYTES) {
+                    int length = (int) Math.min(BUFFER_BYTES, end);
+                    in.seek(end - length);
+                    in.readFully(buffer, 0, length);
+                    for (int i = length - 1; i >= 0; i--) {
+                        if (buffer[i] == '\n') {
+                            return end - length + i + 1;
+                        }
+                    }
+                }
+                return 0;
             }
-            return blocks;
+        }
+
+        /// Reads the file through a small buffer, because a history may be larger than the heap.
+        private static List<Long> checksums(Path file, long size, int blockSize)
+                throws IOException {
+            List<Long> checksums = new ArrayList<>();
+            byte[] buffer = new byte[Math.min(BUFFER_BYTES, blockSize)];
+            try (DataInputStream in =
+                    new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+                for (long from = 0; from < size; from += blockSize) {
+                    CRC32 crc = new CRC32();
+                    for (long left = Math.min(blockSize, size - from);
+                            left > 0;
+                            left -= buffer.length) {
+                        int length = (int) Math.min(buffer.length, left);
+                        in.readFully(buffer, 0, length);
+                        crc.update(buffer, 0, length);
+                    }
+                    checksums.add(crc.getValue());
+                }
+            }
+            return checksums;
         }
     }
 
@@ -87,7 +122,7 @@ public record RecordDigests(String ended, Map<String, Digest> files) {
         Map<String, Digest> files = new TreeMap<>();
         try {
             for (String file : recorded(directory)) {
-                files.put(file, Digest.of(Files.readAllBytes(directory.path().resolve(file))));
+                files.put(file, Digest.of(directory.path().resolve(file)));
             }
         } catch (IOException e) {
             throw new RecordException("cannot read the record in " + directory.path(), e);
@@ -157,7 +192,7 @@ public record RecordDigests(String ended, Map<String, Digest> files) {
             return State.MISSING;
         }
         try {
-            return digest.compare(Files.readAllBytes(path));
+            return digest.compare(path);
         } catch (IOException e) {
             throw new RecordException("cannot read " + path, e);
         }
