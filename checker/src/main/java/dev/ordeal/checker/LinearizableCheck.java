@@ -6,6 +6,7 @@ import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.commit.CommitOrder;
 import dev.ordeal.checker.commit.Committed;
+import dev.ordeal.checker.diagnosis.Diagnoser;
 import dev.ordeal.checker.diagnosis.Diagnosis;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.linear.Decision;
@@ -71,6 +72,7 @@ record LinearizableCheck(
                         : Linearizability.check(history, model, engine, bounds);
         Duration time = Duration.ofMillis((System.nanoTime() - start) / 1_000_000);
         Budget explaining = bounds.startExplaining();
+        Diagnoser diagnoser = new Diagnoser(history);
         List<Witness> witnesses = new ArrayList<>();
         List<Evidence> named = new ArrayList<>();
         List<Evidence> unnamed = new ArrayList<>();
@@ -90,7 +92,7 @@ record LinearizableCheck(
                 }
                 case Decision.NotLinearizable(String sentence, int[] core) -> {
                     state = KeyResult.State.VIOLATED;
-                    Diagnosis diagnosis = Diagnosis.of(history, core, sentence);
+                    Diagnosis diagnosis = diagnoser.diagnose(core, sentence);
                     String whole = diagnosis.sentence(part.key());
                     (diagnosis.happened().equals(sentence) ? unnamed : named)
                             .add(new Evidence(diagnosis.kind(), whole, list(core)));

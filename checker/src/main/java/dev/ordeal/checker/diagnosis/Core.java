@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +22,14 @@ final class Core {
     private final History history;
     private final List<Operation> operations;
     private final boolean manyNodes;
-    private int[] same = new int[0];
+    private final LossOrLag lossOrLag;
 
     Core(History history, int[] core) {
+        this(history, core, new LossOrLag(history));
+    }
+
+    Core(History history, int[] core, LossOrLag lossOrLag) {
+        this.lossOrLag = lossOrLag;
         this.history = history;
         this.operations = Arrays.stream(core).sorted().mapToObj(history::operation).toList();
         Set<String> nodes = operations.stream().map(o -> String.valueOf(o.node())).collect(toSet());
@@ -38,6 +42,10 @@ final class Core {
 
     History history() {
         return history;
+    }
+
+    LossOrLag lossOrLag() {
+        return lossOrLag;
     }
 
     int size() {
@@ -58,12 +66,8 @@ final class Core {
 
     /// Everything that was done to the same object, which may be a million operations.
     Stream<Operation> ofTheSameObject() {
-        if (same.length == 0) {
-            int key = history.keyId(operations.getFirst().index());
-            IntStream all = IntStream.range(0, history.size());
-            same = all.filter(i -> history.keyId(i) == key).toArray();
-        }
-        return Arrays.stream(same).mapToObj(history::operation);
+        int key = history.keyId(operations.getFirst().index());
+        return history.operationsOnKey(key).mapToObj(history::operation);
     }
 
     /// Whether one operation had returned before the other was called.

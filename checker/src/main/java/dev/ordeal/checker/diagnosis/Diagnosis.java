@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param happened the events, with their operations and times
 public record Diagnosis(String kind, String happened) {
     /// Stored signatures have this kind. Sentences say "not linearizable".
-    private static final String NO_ORDER = "no order";
+    static final String NO_ORDER = "no order";
 
     public static final String TWO_HOLDERS = "two holders";
     public static final String STALE_READ = "stale read";
@@ -53,11 +53,7 @@ public record Diagnosis(String kind, String happened) {
 
     /// The same, or else a kind that says what the operations are about, with the words of whoever found the violation.
     public static Diagnosis of(History history, int[] operations, String found) {
-        if (operations.length == 0) {
-            return new Diagnosis(NO_ORDER, found);
-        }
-        Core core = new Core(history, operations);
-        return of(core).orElseGet(() -> new Diagnosis(OtherKinds.of(core), found));
+        return new Diagnoser(history).diagnose(operations, found);
     }
 
     /// The whole sentence: `stale read of k1: n3 still answered 3150, 199 ms after n5 had replaced it with 3345`.

@@ -4,7 +4,9 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.Values;
 import dev.ordeal.checker.lag.FinalRound;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,12 +15,25 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Decides whether reads of an old value show that a newer one is gone, or may come from nodes that lag.
-record LossOrLag(History history) {
+final class LossOrLag {
     /// Without a fault, a value that is missing for less than this may still be on its way.
     private static final long SETTLED_NANOS = 2_000_000_000L;
+
+    private static final int NONE = -1;
+
+    private final History history;
+
+    /// For each node, the index of the last read that it answered. This and the next field are computed on first use.
+    private @Nullable Map<String, Integer> lastReadByNode;
+
+    private @Nullable Boolean hasLaggingRead;
+
+    LossOrLag(History history) {
+        this.history = history;
+    }
 
     /// @param reads those that found the old value after `newer`, in the order of their calls
     boolean isLoss(Operation newer, List<Operation> reads) {
@@ -47,57 +62,80 @@ record LossOrLag(History history) {
                         .map(Operation::node)
                         .filter(Objects::nonNull)
                         .collect(Collectors.toSet());
-        return IntStream.range(reads.getFirst().index(), history.size())
-                .filter(i ->
-                        history.outcome(i) == Outcome.OK && Operation.reads(history.f(i), null))
-                .mapToObj(history::node)
-                .filter(Objects::nonNull)
-                .allMatch(nodes::contains);
+        return lastReadByNode().entrySet().stream()
+                .filter(last -> last.getValue() >= reads.getFirst().index())
+                .allMatch(last -> nodes.contains(last.getKey()));
+    }
+
+    private Map<String, Integer> lastReadByNode() {
+        if (lastReadByNode == null) {
+            lastReadByNode = new HashMap<>();
+            for (int i = 0; i < history.size(); i++) {
+                String node = history.node(i);
+                if (node != null
+                        && history.outcome(i) == Outcome.OK
+                        && Operation.reads(history.f(i), null)) {
+                    lastReadByNode.put(node, i);
+                }
+            }
+        }
+        return lastReadByNode;
     }
 
     /// Whether some read has missed an acknowledged write that was read later. In such a store, all nodes may lag at
     /// once, for example after a restart, and only the final reads show what is gone.
-    private boolean hasLaggingRead() {
-        return IntStream.range(0, history.size())
-                .filter(i -> history.outcome(i) == Outcome.OK)
-                .mapToObj(history::operation)
-                .filter(operation -> operation.key() != null)
-                .collect(Collectors.groupingBy(Operation::key))
-                .values()
-                .stream()
-                .anyMatch(LossOrLag::hasLaggingRead);
+    boolean hasLaggingRead() {
+        if (hasLaggingRead == null) {
+            int[] writeByValue = new int[history.values().size()];
+            Arrays.fill(writeByValue, NONE);
+            hasLaggingRead =
+                    history.keyIds()
+                            .filter(key -> key > Values.ABSENT)
+                            .anyMatch(key -> hasLaggingRead(key, writeByValue));
+        }
+        return hasLaggingRead;
     }
 
-    /// @param operations the successful ones of a key, in the order of their calls
-    private static boolean hasLaggingRead(List<Operation> operations) {
-        Map<Object, Operation> writes = new HashMap<>();
-        Operation previous = null;
-        for (Operation operation : operations) {
-            if (operation.f().equals("write")) {
-                writes.put(Core.orAbsent(operation.argument()), operation);
-            } else if (operation.f().equals("read")) {
-                Operation write = Core.seen(operation).map(writes::get).orElse(null);
-                if (write != null
-                        && previous != null
-                        && previous.returnedNanos() < operation.invokedNanos()
-                        && hasMissed(previous, write, writes)) {
+    /// @param writeByValue the latest successful write of each value. It may be one of a key that was searched before
+    private boolean hasLaggingRead(int key, int[] writeByValue) {
+        int previous = NONE;
+        for (int i :
+                history.operationsOnKey(key)
+                        .filter(i -> history.outcome(i) == Outcome.OK)
+                        .toArray()) {
+            if (history.f(i).equals("write")) {
+                writeByValue[Math.max(Values.ABSENT, history.argumentId(i))] = i;
+            } else if (history.f(i).equals("read")) {
+                int write = findSource(i, writeByValue);
+                if (write != NONE
+                        && previous != NONE
+                        && precedes(previous, i)
+                        && hasMissed(previous, write, writeByValue)) {
                     return true;
                 }
-                previous = operation;
+                previous = i;
             }
         }
         return false;
     }
 
-    /// @param writes those of the same key, by their values
-    private static boolean hasMissed(
-            Operation read, Operation write, Map<Object, Operation> writes) {
-        Object value = Core.seen(read).orElse(null);
-        Operation source = writes.get(value);
-        return write.returnedNanos() < read.invokedNanos()
-                && (source == null
-                        ? Core.orAbsent(null).equals(value)
-                        : source.returnedNanos() < write.invokedNanos());
+    private boolean hasMissed(int read, int write, int[] writeByValue) {
+        int source = findSource(read, writeByValue);
+        return precedes(write, read)
+                && (source == NONE
+                        ? history.resultId(read) == Values.ABSENT
+                        : precedes(source, write));
+    }
+
+    /// The write of the value that a read saw, to the same key; [#NONE] if there has been none.
+    private int findSource(int read, int[] writeByValue) {
+        int value = history.resultId(read);
+        int write = value == Values.NONE ? NONE : writeByValue[value];
+        return write != NONE && history.keyId(write) == history.keyId(read) ? write : NONE;
+    }
+
+    private boolean precedes(int one, int other) {
+        return history.returnedNanos(one) < history.invokedNanos(other);
     }
 
     private boolean hasFaultBetween(long fromNanos, long toNanos) {

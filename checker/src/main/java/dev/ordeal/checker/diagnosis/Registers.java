@@ -253,7 +253,7 @@ record Registers(Core core) {
                         .filter(it -> change.isEmpty() || !core.before(change.get(), it))
                         .toList();
         return (witnesses.stream().anyMatch(Registers::cas)
-                        || new LossOrLag(core.history()).isLoss(newer, witnesses))
+                        || core.lossOrLag().isLoss(newer, witnesses))
                 && followFrom(
                         finders.stream().filter(it -> core.before(first, it)).toList(),
                         old,

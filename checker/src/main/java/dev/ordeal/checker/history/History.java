@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,9 @@ public final class History {
     private final int[] invokeRank;
     private final int[] returnRank;
     private final Doubts doubts;
+
+    /// Built on first use. Threads that race build equal ones.
+    private volatile @Nullable KeyIndex keyIndex;
 
     History(
             HistoryBuilder.Columns columns,
@@ -245,6 +249,33 @@ public final class History {
 
     public int keyId(int i) {
         return columns.key[i];
+    }
+
+    /// The numbers of all keys that operations have, ascending, with [Values#NONE] if some have none.
+    @Internal
+    public IntStream keyIds() {
+        return keyIndex().keyIds();
+    }
+
+    /// The indexes of the operations on a key, ascending. Only the first call passes over the whole history.
+    @Internal
+    public IntStream operationsOnKey(int keyId) {
+        return keyIndex().operationsOn(keyId);
+    }
+
+    private KeyIndex keyIndex() {
+        KeyIndex index = keyIndex;
+        if (index == null) {
+            index = new KeyIndex(this);
+            keyIndex = index;
+        }
+        return index;
+    }
+
+    /// As [Operation#reads], without decoding an argument that cannot matter.
+    @Internal
+    public boolean onlyReads(int i) {
+        return Operation.reads(f(i), values().isList(argumentId(i)) ? argument(i) : null);
     }
 
     public int argumentId(int i) {

@@ -85,10 +85,12 @@ public final class CoreHelpers<S> {
         BitSet mine = new BitSet();
         required.forEach(mine::set);
         Map<Call, List<Integer>> others = new LinkedHashMap<>();
-        for (int i = 0; i < history.size(); i++) {
-            boolean sameKey = !model.byKey() || history.keyId(i) == history.keyId(one);
-            if (sameKey
-                    && !mine.get(i)
+        IntStream related =
+                model.byKey()
+                        ? history.operationsOnKey(history.keyId(one))
+                        : IntStream.range(0, history.size());
+        for (int i : related.toArray()) {
+            if (!mine.get(i)
                     && history.outcome(i) != Outcome.FAILED
                     && history.invokeRank(i) < lastReturn) {
                 Call call = Call.of(history, i);

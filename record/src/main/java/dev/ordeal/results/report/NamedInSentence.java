@@ -19,7 +19,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Finds the operations, nodes and log indexes that the sentence of a piece of evidence names, so that reports can show
@@ -100,11 +99,11 @@ record NamedInSentence(History history, Evidence piece) {
                 piece.operations().stream().map(history::keyId).collect(Collectors.toSet());
         int last = Collections.max(piece.operations());
         List<Integer> candidates =
-                IntStream.range(0, history.size())
+                keys.stream()
+                        .flatMapToInt(history::operationsOnKey)
                         .filter(index ->
-                                keys.contains(history.keyId(index))
-                                        && history.process(index).equals(process)
-                                        && !listed.contains(index))
+                                history.process(index).equals(process) && !listed.contains(index))
+                        .sorted()
                         .boxed()
                         .sorted(Comparator.comparingInt(index -> Math.abs(index - last)))
                         .toList();

@@ -1,0 +1,26 @@
+package dev.ordeal.checker.diagnosis;
+
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.history.History;
+
+/// Diagnoses the violations of one history. It remembers what it has learned about the whole history, so that thousands of
+/// violated keys do not each cost a pass over it. Not thread-safe.
+@Internal
+public final class Diagnoser {
+    private final History history;
+    private final LossOrLag lossOrLag;
+
+    public Diagnoser(History history) {
+        this.history = history;
+        this.lossOrLag = new LossOrLag(history);
+    }
+
+    /// As [Diagnosis#of(History, int[], String)].
+    public Diagnosis diagnose(int[] operations, String found) {
+        if (operations.length == 0) {
+            return new Diagnosis(Diagnosis.NO_ORDER, found);
+        }
+        Core core = new Core(history, operations, lossOrLag);
+        return Diagnosis.of(core).orElseGet(() -> new Diagnosis(OtherKinds.of(core), found));
+    }
+}
