@@ -4,10 +4,8 @@ import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
-import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /// One operation, reduced to what shows whether a node was serving.
 ///
@@ -42,40 +40,46 @@ record Call(
         NONE
     }
 
-    /// The calls of a history, in the order of their invocations. The reads of the user's checks are left out.
-    static List<Call> allIn(History history, Goal goal) {
-        return IntStream.range(0, history.size())
-                .filter(i -> !history.f(i).startsWith(Operation.OF_CHECK))
-                .mapToObj(i -> of(history.operation(i), history.errorKind(i), goal))
-                .toList();
-    }
-
-    private static Call of(Operation operation, ErrorKind errorKind, Goal goal) {
-        long from = operation.invokedNanos();
-        long to =
-                operation.returnedNanos() == Operation.NEVER
-                        ? from + goal.timeoutNanos()
-                        : operation.returnedNanos();
-        String readOrWrite = Operation.reads(operation.f(), operation.argument()) ? READ : WRITE;
-        String error = Objects.requireNonNullElse(operation.error(), "");
-        Reply reply;
-        if (operation.outcome() == Outcome.OK
-                || operation.hasMismatch()
-                || errorKind == ErrorKind.REFUSED_HALFWAY) {
-            reply = Reply.SERVED;
-        } else {
-            boolean isLate =
-                    operation.outcome() == Outcome.FAILED && to - from >= goal.timeoutNanos();
-            reply = isDeclined(operation, errorKind) && !isLate ? Reply.DECLINED : Reply.NONE;
-        }
+    static Call of(History history, int i, Goal goal) {
+        long from = history.invokedNanos(i);
+        long returned = history.returnedNanos(i);
+        long to = returned == Operation.NEVER ? from + goal.timeoutNanos() : returned;
+        String f = history.f(i);
+        String readOrWrite = history.onlyReads(i) ? READ : WRITE;
+        Reply reply =
+                history.outcome(i) == Outcome.OK
+                        ? Reply.SERVED
+                        : replyTo(
+                                history.operation(i),
+                                history.errorKind(i),
+                                /* tookWholeTimeout= */ to - from >= goal.timeoutNanos());
         return new Call(
                 from,
                 to,
-                Objects.requireNonNullElse(operation.node(), "a node"),
-                operation.f(),
-                goal.answers() == Goal.Answers.READS_AND_WRITES ? readOrWrite : operation.f(),
+                Objects.requireNonNullElse(history.node(i), "a node"),
+                f,
+                goal.answers() == Goal.Answers.READS_AND_WRITES ? readOrWrite : f,
                 reply,
-                reply == Reply.SERVED ? "" : error);
+                reply == Reply.SERVED ? "" : Objects.requireNonNullElse(history.error(i), ""));
+    }
+
+    /// Classifies an operation that did not succeed.
+    private static Reply replyTo(
+            Operation operation, ErrorKind errorKind, boolean tookWholeTimeout) {
+        if (operation.hasMismatch() || errorKind == ErrorKind.REFUSED_HALFWAY) {
+            return Reply.SERVED;
+        }
+        boolean isLate = operation.outcome() == Outcome.FAILED && tookWholeTimeout;
+        return isDeclined(operation, errorKind) && !isLate ? Reply.DECLINED : Reply.NONE;
+    }
+
+    /// The *shape* of this call, which it shares with many others.
+    Call withoutTimes() {
+        return withTimes(0, 0);
+    }
+
+    Call withTimes(long otherFromNanos, long otherToNanos) {
+        return new Call(otherFromNanos, otherToNanos, node, f, kind, reply, error);
     }
 
     /// Whether an operation ended with an error that came from its node.

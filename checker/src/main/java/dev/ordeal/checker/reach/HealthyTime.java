@@ -52,9 +52,7 @@ final class HealthyTime {
     /// Whether some node left most calls of a kind unanswered between the faults, or hardly any call was served there.
     /// Unlike [#gap], this does not excuse the time of a recovery.
     boolean isMostlySilent() {
-        Calls calls =
-                new Calls(
-                        windows.stream().flatMap(window -> window.calls.list().stream()).toList());
+        Calls calls = load.inAnyOf(windows.stream().map(Window::calls).toList());
         return hardlyServed(calls).isPresent()
                 || Stream.concat(Stream.of(calls), calls.byNodeAndKind().stream())
                         .anyMatch(group -> isMostlyUnanswered(group, SAMPLE / 2));
@@ -67,13 +65,8 @@ final class HealthyTime {
                 .max(Comparator.comparing(Gap::cause));
     }
 
-    private static Optional<Gap> gapIn(List<Window> windows) {
-        Calls calls =
-                new Calls(
-                        windows.stream()
-                                .flatMap(window -> unexcused(window).stream())
-                                .sorted(Comparator.comparingLong(Call::fromNanos))
-                                .toList());
+    private Optional<Gap> gapIn(List<Window> someWindows) {
+        Calls calls = load.inAnyOf(someWindows.stream().flatMap(HealthyTime::unexcused).toList());
         List<Optional<Gap>> gaps = new ArrayList<>();
         gaps.add(unanswered(calls, "operations", ""));
         calls.by(Call::f).forEach((f, group) -> gaps.add(unanswered(group, f + " operations", "")));
@@ -86,24 +79,34 @@ final class HealthyTime {
         return gaps.stream().flatMap(Optional::stream).findFirst();
     }
 
-    private static List<Call> unexcused(Window window) {
-        List<Call> unexcused = new ArrayList<>();
-        for (Calls group : window.calls.byNodeAndKind()) {
-            long healthyNanos = window.excusedUntilNanos();
-            long latency = 0;
-            for (Call call : group.list()) {
-                // The next fault may hit a call that is still under way.
-                if (call.fromNanos() >= healthyNanos
-                        && (call.isServed() || call.fromNanos() + 2 * latency < window.toNanos)) {
-                    unexcused.add(call);
-                }
-                if (call.isServed()) {
-                    healthyNanos = Math.min(healthyNanos, call.toNanos());
-                    latency = call.toNanos() - call.fromNanos();
-                }
-            }
+    private static Stream<Calls> unexcused(Window window) {
+        return window.calls.byNodeAndKind().stream()
+                .map(group -> group.where(new Recovery(window)::isUnexcused));
+    }
+
+    /// Follows the calls of one node and kind through a window, in their order.
+    private static final class Recovery {
+        private final long nextFaultNanos;
+        private long healthyNanos;
+        private long latencyNanos;
+
+        Recovery(Window window) {
+            nextFaultNanos = window.toNanos;
+            healthyNanos = window.excusedUntilNanos();
         }
-        return unexcused;
+
+        boolean isUnexcused(Call call) {
+            // The next fault may hit a call that is still under way.
+            boolean isUnexcused =
+                    call.fromNanos() >= healthyNanos
+                            && (call.isServed()
+                                    || call.fromNanos() + 2 * latencyNanos < nextFaultNanos);
+            if (call.isServed()) {
+                healthyNanos = Math.min(healthyNanos, call.toNanos());
+                latencyNanos = call.toNanos() - call.fromNanos();
+            }
+            return isUnexcused;
+        }
     }
 
     private static boolean isMostlyUnanswered(Calls calls, int sample) {
@@ -193,12 +196,8 @@ final class HealthyTime {
         Predicate<Call> isMissed = call -> isBuiltIn ? !call.isServed() : !call.isAnswered();
         Calls calls = window.calls.where(call -> call.kind().equals(kind));
         Calls healthy =
-                new Calls(
-                        calls.list().stream()
-                                .dropWhile(
-                                        isMissed.and(call ->
-                                                call.fromNanos() < window.excusedUntilNanos()))
-                                .toList());
+                calls.dropWhile(
+                        isMissed.and(call -> call.fromNanos() < window.excusedUntilNanos()));
         return healthy.runsOf(isMissed).stream()
                 .mapToLong(Calls::spanNanos)
                 .filter(nanos -> nanos > 1_000_000_000L)

@@ -56,7 +56,7 @@ public final class Reach {
         this.goal = goal;
         this.records = StrikeRecord.allIn(history.nemesis());
         this.skipped = history.nemesis(FaultSkipped.class).toList();
-        Calls all = new Calls(Call.allIn(history, goal));
+        Calls all = Calls.allIn(history, goal);
         Calls wholeLoad =
                 all.between(
                         history.enteredNanos(RunPhase.LOAD), history.enteredNanos(RunPhase.HEAL));

@@ -4,6 +4,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.checker.reach.StrikeImpact;
+import dev.ordeal.checker.reach.StrikeRecord;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.Secrets;
@@ -21,6 +22,10 @@ record StrikeReport(List<Reach.JudgedStrike> strikes) {
     private static final int MAX_REASONS = 3;
 
     static StrikeReport of(History history) {
+        if (StrikeRecord.allIn(history.nemesis()).isEmpty()) {
+            // This spares a long run without faults several passes over its operations.
+            return new StrikeReport(List.of());
+        }
         return new StrikeReport(Reach.of(history).map(Reach::strikes).orElse(List.of()));
     }
 
