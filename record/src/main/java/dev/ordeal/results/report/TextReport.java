@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// plain text without colours, and makes control characters in values visible.
 public final class TextReport {
     private static final int MAX_EVIDENCE = 5;
+    private static final int MAX_EVIDENCE_OF_FINDING = 100;
     private static final int MAX_OPERATIONS = 12;
     private static final int MAX_FACTS = 12;
     private static final int MAX_REASONS = 8;
@@ -129,10 +130,16 @@ public final class TextReport {
         TextReport report = new TextReport(history);
         String sentence = finding.verdict().sentence();
         report.text.append(sentence);
-        for (Evidence piece : Findings.evidence(finding)) {
+        List<Evidence> pieces = Findings.evidence(finding);
+        for (Evidence piece : PageData.first(pieces, MAX_EVIDENCE_OF_FINDING)) {
             report.text.append("\n\n");
             report.evidence("", finding, piece, sentence);
         }
+        report.more(
+                "\n",
+                pieces.size() - MAX_EVIDENCE_OF_FINDING,
+                "piece",
+                " of evidence in verdict.json");
         return report.text.toString().stripTrailing();
     }
 

@@ -2,11 +2,16 @@ package dev.ordeal.results.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,6 +97,19 @@ final class JUnitReportTest {
             }
         }
         assertThat(order).containsExactly("properties", "testcase", "system-out");
+    }
+
+    @Test
+    void aFailureShowsOnlyTheFirstHundredPiecesOfEvidence() {
+        List<Evidence> pieces =
+                IntStream.rangeClosed(1, 5_000)
+                        .mapToObj(number -> new Evidence("lost", "<" + number + ">", List.of(0)))
+                        .toList();
+        Finding finding = new Finding("set", new Verdict.Violated("lost", pieces), Map.of());
+
+        assertThat(TextReport.of(finding, TinyRun.history(folder)))
+                .contains("<100>", "4,900")
+                .doesNotContain("<101>");
     }
 
     @Test
