@@ -7,6 +7,7 @@ import dev.ordeal.node.bug.Bugs;
 import dev.ordeal.node.raft.Settings;
 import dev.ordeal.systems.raft.sim.RaftTuning;
 import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.LoadVariant;
 import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -362,8 +363,7 @@ public record Recipe(
                         spec,
                         load.mix,
                         pace,
-                        new dev.ordeal.workloads.plan.Load(
-                                load.values, Texts.PLAIN, 0, load.retried)));
+                        new LoadVariant(load.values, Texts.PLAIN, 0, load.retried)));
     }
 
     /// The ids of the bugs with a recipe.

@@ -83,7 +83,7 @@ public record RunPlan(
     }
 
     public static RunPlan of(RunSpec spec, OperationMix mix, FaultPace pace) {
-        return of(spec, mix, pace, Load.PLAIN);
+        return of(spec, mix, pace, LoadVariant.PLAIN);
     }
 
     /// Draws a plan.
@@ -91,7 +91,7 @@ public record RunPlan(
     /// @param mix the operations that are more frequent than usual
     /// @param pace the duration of strikes and the gaps between them
     /// @param load the kinds of its values and keys
-    public static RunPlan of(RunSpec spec, OperationMix mix, FaultPace pace, Load load) {
+    public static RunPlan of(RunSpec spec, OperationMix mix, FaultPace pace, LoadVariant load) {
         List<String> keys = keys(spec, load);
         AtomicInteger lastValue = new AtomicInteger();
         Supplier<String> fresh = fresh(lastValue, load.values(), spec.workload().longestText());
@@ -114,7 +114,7 @@ public record RunPlan(
 
     /// Draws a plan without strikes, whose load rests between these periods.
     public static RunPlan of(RunSpec spec, List<Period> periods) {
-        List<String> keys = keys(spec, Load.PLAIN);
+        List<String> keys = keys(spec, LoadVariant.PLAIN);
         AtomicInteger lastValue = new AtomicInteger();
         Supplier<String> fresh = fresh(lastValue, Texts.PLAIN, 0);
         RandomGenerator times = random(spec, ARRIVALS);
@@ -181,7 +181,7 @@ public record RunPlan(
     }
 
     /// Adds the planned repetitions. They have random numbers of their own, so that the rest of the plan does not depend on them.
-    private static List<Arrival> retried(RunSpec spec, Load load, List<Arrival> arrivals) {
+    private static List<Arrival> retried(RunSpec spec, LoadVariant load, List<Arrival> arrivals) {
         RandomGenerator random = random(spec, RETRIES);
         int nodes = spec.nodes();
         return arrivals.stream()
@@ -208,7 +208,7 @@ public record RunPlan(
         Supplier<String> fresh = fresh(new AtomicInteger(VALUES / 100 * 99), Texts.PLAIN, 0);
         return arrivals(
                 spec.withTime(time),
-                keys(spec, Load.PLAIN),
+                keys(spec, LoadVariant.PLAIN),
                 OperationMix.NONE,
                 fresh,
                 random.split(),
@@ -222,7 +222,7 @@ public record RunPlan(
     public static List<Arrival> moreArrivals(RunSpec spec, int part) {
         SplittableRandom random = new SplittableRandom(spec.seed() * 31 - part);
         Supplier<String> fresh = fresh(new AtomicInteger(part * VALUES), Texts.PLAIN, 0);
-        List<String> keys = keys(spec, Load.PLAIN);
+        List<String> keys = keys(spec, LoadVariant.PLAIN);
         return arrivals(spec, keys, OperationMix.NONE, fresh, random.split(), random.split());
     }
 
@@ -236,7 +236,7 @@ public record RunPlan(
         List<Arrival> added =
                 arrivals(
                         spec.withTime(more),
-                        keys(spec, Load.PLAIN),
+                        keys(spec, LoadVariant.PLAIN),
                         OperationMix.NONE,
                         fresh,
                         random.split(),
@@ -268,7 +268,7 @@ public record RunPlan(
                 arrivals.stream()
                         .flatMap(arrival -> spec.workload().keys(arrival.operation()).stream())
                         .collect(Collectors.toSet());
-        List<String> allKeys = keys(spec, Load.PLAIN);
+        List<String> allKeys = keys(spec, LoadVariant.PLAIN);
         List<String> keys = allKeys.stream().filter(usedKeys::contains).toList();
         // A random range of values, because the plan may have got an added load before.
         Supplier<String> fresh =
@@ -299,7 +299,7 @@ public record RunPlan(
         return Texts.PLAIN.value(VALUES / 100 * 98 + number, 0);
     }
 
-    private static List<String> keys(RunSpec spec, Load load) {
+    private static List<String> keys(RunSpec spec, LoadVariant load) {
         return IntStream.rangeClosed(1, spec.keys())
                 .mapToObj(number -> load.keys().key(spec.workload().key(number), number))
                 .toList();

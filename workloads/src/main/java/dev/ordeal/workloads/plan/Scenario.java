@@ -116,10 +116,13 @@ public record Scenario(
         return new Scenario(spec, conditions, List.of(), RunPlan.of(spec));
     }
 
-    /// The same with another pace of faults. Runs of our own service also have the [differences][Load] of their seed from a plain load.
+    /// The same with another pace of faults. Runs of our own service also have the [differences][LoadVariant] of their seed from a plain load.
     public static Scenario drawn(RunSpec spec, Conditions conditions, FaultPace pace) {
         boolean ours = spec.system().equals(RunSpec.DEFAULT_SYSTEM);
-        Load load = ours ? Load.drawn(spec.workload(), Load.random(spec.seed())) : Load.PLAIN;
+        LoadVariant load =
+                ours
+                        ? LoadVariant.drawn(spec.workload(), LoadVariant.random(spec.seed()))
+                        : LoadVariant.PLAIN;
         RunPlan plan = RunPlan.of(spec, OperationMix.NONE, pace, load);
         return new Scenario(spec, conditions, List.of(), plan);
     }

@@ -7,7 +7,7 @@ import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystem;
 import dev.ordeal.nemesis.simulated.Tuning;
 import dev.ordeal.workloads.plan.FaultPace;
-import dev.ordeal.workloads.plan.Load;
+import dev.ordeal.workloads.plan.LoadVariant;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// The run that belongs to a seed: the size of the cluster, the load, the faults and the conditions. Each run uses some features
 /// often and others never, because one feature can hide the bugs of another (Groce et al., Swarm Testing, 2012).
 public record Draw(
-        RunSpec spec, OperationMix mix, FaultPace pace, Conditions conditions, Load load) {
+        RunSpec spec, OperationMix mix, FaultPace pace, Conditions conditions, LoadVariant load) {
     /// One of this many seeds has a run that is a hundred times as long, because some bugs need a large log, or much time. With a planted bug
     /// that makes the work grow, such a run would take all memory.
     private static final int SEEDS_PER_LONG = 5_000;
@@ -51,9 +51,9 @@ public record Draw(
             @Nullable Duration time,
             @Nullable String bug) {
         RandomGenerator random = new SplittableRandom(seed);
-        RandomGenerator differences = Load.random(seed);
+        RandomGenerator differences = LoadVariant.random(seed);
         int times = time == null ? times(seed, bug) : 1;
-        Load load = Load.drawn(workload, differences);
+        LoadVariant load = LoadVariant.drawn(workload, differences);
         FaultMix faultMix = FaultMix.drawn(seed, random);
         int nodes = faultMix.nodes(random);
         int clients = nodes * (1 + random.nextInt(4));

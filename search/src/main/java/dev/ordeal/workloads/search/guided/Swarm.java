@@ -9,7 +9,7 @@ import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.SystemOption;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.FaultPace;
-import dev.ordeal.workloads.plan.Load;
+import dev.ordeal.workloads.plan.LoadVariant;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
@@ -268,7 +268,7 @@ final class Swarm {
                                         usual,
                                         SystemOption.values(system.options(), spec.options())))
                         .orElse(usual);
-        return new Draw(spec, mix, FaultPace.USUAL, Conditions.calm(tuning), Load.PLAIN)
+        return new Draw(spec, mix, FaultPace.USUAL, Conditions.calm(tuning), LoadVariant.PLAIN)
                 .scenario()
                 .withDisk(Objects.requireNonNullElse(space.disk(), DiskKind.drawn(spec.seed())))
                 .withTiming(timing);

@@ -14,8 +14,8 @@ import java.util.random.RandomGenerator;
 ///
 /// @param keyCount the number of keys; 0: that of the specification
 /// @param retried the percentage of operations that are repeated, if they are changes
-public record Load(Texts values, Texts keys, int keyCount, int retried) {
-    public static final Load PLAIN = new Load(Texts.PLAIN, Texts.PLAIN, 0, 0);
+public record LoadVariant(Texts values, Texts keys, int keyCount, int retried) {
+    public static final LoadVariant PLAIN = new LoadVariant(Texts.PLAIN, Texts.PLAIN, 0, 0);
 
     private static final long MILLI = 1_000_000;
 
@@ -32,7 +32,7 @@ public record Load(Texts values, Texts keys, int keyCount, int retried) {
         return new SplittableRandom(seed * 31 + CONCERN);
     }
 
-    public static Load drawn(Workload workload, RandomGenerator random) {
+    public static LoadVariant drawn(Workload workload, RandomGenerator random) {
         boolean plain = random.nextBoolean();
         int values = random.nextInt(10);
         int keys = random.nextInt(10);
@@ -41,7 +41,7 @@ public record Load(Texts values, Texts keys, int keyCount, int retried) {
         if (plain || workload.longestText() == 0) {
             return PLAIN;
         }
-        return new Load(
+        return new LoadVariant(
                 values < 4
                         ? Texts.SCRIPTS
                         : values < 6 ? Texts.LONG : values < 7 ? Texts.NUMBERS : Texts.PLAIN,
