@@ -66,7 +66,7 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
                             history.history(), nodes.streams(), scenario.checks(), expected, state);
             Judgement judgement = new Judge().judge(run, Bounds.defaults());
             Coverage coverage = Coverage.of(run.history());
-            coverage.count(Coverage.REPEATED, runner.repeated());
+            coverage.count(Coverage.REPEATED, runner.sentRetries());
             nodes.happenings().forEach(coverage::count);
             return new Outcome(
                     run,
@@ -131,13 +131,13 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
             onStart.run();
             time.runUntil(runner.run(), most);
         } catch (EndlessWorkException e) {
-            runner.broken(
+            runner.recordBrokenRule(
                     "nodes come to rest",
                     "the simulation was stopped after "
                             + e.getMessage()
                             + ", many times more than a correct service needs: the nodes keep each other busy");
         } catch (RunException e) {
-            runner.broken("a new cluster answers", String.valueOf(e.getMessage()));
+            runner.recordBrokenRule("a new cluster answers", String.valueOf(e.getMessage()));
         }
     }
 

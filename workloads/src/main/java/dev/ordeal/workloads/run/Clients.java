@@ -17,6 +17,7 @@ import dev.ordeal.workloads.plan.Retry;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SpareClients;
 import dev.ordeal.workloads.workload.LastSeen;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
@@ -86,11 +87,23 @@ final class Clients implements AutoCloseable {
     private @Nullable UnreadableAnswers unreadable;
     private @Nullable LeaderSeekers seekers;
 
+    /// Creates the clients that a run of this plan needs.
+    static Clients of(Scenario scenario, Cluster cluster, Recorder recorder) {
+        RunSpec spec = scenario.spec();
+        return new Clients(
+                spec,
+                cluster,
+                recorder,
+                scenario.plan().episodes(),
+                spec.clients() - SpareClients.removedFrom(scenario).clients(),
+                scenario.settlesFinalReads());
+    }
+
     Clients(RunSpec spec, Cluster cluster, Recorder recorder) {
         this(spec, cluster, recorder, List.of(), 0, /* reachesEveryNode= */ false);
     }
 
-    /// @param spares how many of the specified clients are [spare][dev.ordeal.workloads.plan.SpareClients]
+    /// @param spares how many of the specified clients are [spare][SpareClients]
     /// @param reachesEveryNode whether nodes without a client of the load get one for the final reads
     Clients(
             RunSpec spec,

@@ -53,9 +53,6 @@ final class Healing {
     /// The pause before the final reads.
     private final Duration settle;
 
-    /// Null unless the run has the check of compatible versions.
-    private final @Nullable VersionProbes versions;
-
     /// Null: no check of the user reads or waits within the run.
     private final @Nullable FinalRounds finalRounds;
 
@@ -75,7 +72,6 @@ final class Healing {
             Recorder recorder,
             Readiness readiness,
             RunKeys keys,
-            @Nullable VersionProbes versions,
             @Nullable Function<DraftHistory, List<Finding>> checkPrograms) {
         this.scenario = scenario;
         this.spec = scenario.spec();
@@ -87,7 +83,6 @@ final class Healing {
         this.recorder = recorder;
         this.readiness = readiness;
         this.keys = keys;
-        this.versions = versions;
         this.healingNanos = readiness.healingNanos();
         this.settle = Patience.settle(spec, scenario.rules());
         this.settlingReads =
@@ -108,7 +103,11 @@ final class Healing {
 
     /// Adds a key that the plan's final reads may not cover.
     void alsoRead(String key) {
-        moreReads.addAll(workload.finalReads(key));
+        addFinalReads(workload.finalReads(key));
+    }
+
+    void addFinalReads(Collection<Operation> reads) {
+        moreReads.addAll(reads);
     }
 
     /// Call it when all faults are lifted and all nodes have been restarted.
@@ -116,8 +115,7 @@ final class Healing {
         CompletableFuture<Void> reads =
                 scenario.endsWithLoad()
                         ? skipReads()
-                        : compareVersions()
-                                .thenCompose(compared -> awaitProgress())
+                        : awaitProgress()
                                 .thenCompose(healed -> awaitFollowers())
                                 .thenCompose(caughtUp -> readBack());
         return reads.thenCompose(
@@ -129,13 +127,6 @@ final class Healing {
         if (finalRounds != null) {
             finalRounds.close();
         }
-    }
-
-    /// It comes before the requests that test the progress, since their rows would be counted too.
-    private CompletableFuture<Void> compareVersions() {
-        return versions == null
-                ? completedFuture(null)
-                : versions.onNewVersion().thenAccept(moreReads::addAll);
     }
 
     private CompletableFuture<Void> awaitProgress() {

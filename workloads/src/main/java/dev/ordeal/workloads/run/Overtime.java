@@ -56,6 +56,11 @@ final class Overtime {
         this.strikes = new ArrayList<>(scenario.strikes());
     }
 
+    /// Whether a run of this plan may have an overtime. A stored plan may not, because it keeps its faults.
+    static boolean isAllowedIn(Scenario scenario) {
+        return scenario.plan().requests().mayAddStrikes() && scenario.spec().cluster().isRealTime();
+    }
+
     boolean isNeeded() {
         return !gaps().isEmpty();
     }

@@ -29,6 +29,9 @@ import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.ClientSessions;
+import dev.ordeal.nemesis.system.ReplaySetting;
+import dev.ordeal.workloads.plan.Goals;
+import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.DraftHistory.Part;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -71,6 +74,17 @@ final class Recorder {
     private boolean omitsInterruptedFlows;
     private RunPhase phase = RunPhase.START;
     private long lastNanos = Long.MIN_VALUE;
+
+    /// Creates the recorder for a run of this plan.
+    static Recorder of(
+            Scenario scenario, HistoryLog history, Scheduler scheduler, long originNanos) {
+        Recorder recorder =
+                new Recorder(history, scheduler, originNanos, Goals.of(scenario).orElse(null));
+        if (scenario.rules().has(ReplaySetting.HISTORY_OMITS_INTERRUPTED_FLOWS)) {
+            recorder.omitInterruptedFlows();
+        }
+        return recorder;
+    }
 
     Recorder(HistoryLog history, Scheduler scheduler, long originNanos) {
         this(history, scheduler, originNanos, null);

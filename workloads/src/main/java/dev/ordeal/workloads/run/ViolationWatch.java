@@ -11,6 +11,9 @@ import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.HistoryLog;
+import dev.ordeal.nemesis.cluster.RunThreads;
+import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.workloads.plan.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +41,20 @@ final class ViolationWatch {
     ///
     /// @param operation the last one in the evidence, or in the history if the evidence has none
     record Seen(int operation, String sentence) {}
+
+    /// Creates a watch for the checks of this plan, which calls `atViolation` on the scheduler's thread. In real time it judges on another
+    /// thread. In simulated time it does not, because the moment of the violation must not depend on the speed of the machine.
+    static ViolationWatch of(Scenario scenario, Scheduler scheduler, Consumer<Seen> atViolation) {
+        Executor thread =
+                task ->
+                        RunThreads.of(scheduler, Thread.ofPlatform().daemon().name("judge"))
+                                .newThread(task)
+                                .start();
+        return new ViolationWatch(
+                scenario.checks(),
+                scenario.spec().cluster().isRealTime() ? thread : Runnable::run,
+                seen -> scheduler.after(0, () -> atViolation.accept(seen)));
+    }
 
     ViolationWatch(List<String> checks, Executor judges, Consumer<Seen> atViolation) {
         this.checks = checks;
