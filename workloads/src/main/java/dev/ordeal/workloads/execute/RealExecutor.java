@@ -65,7 +65,8 @@ record RealExecutor(Cancellation cancellation) implements Executor {
                 close(cluster, session);
             }
             RecordDigests.write(session.directory());
-            return new UpgradeControls(session, cancellation).addTo(session.judge(cancellation));
+            return new UpgradeControls(session, cancellation)
+                    .addTo(new SessionJudge(session, cancellation).judge());
         });
     }
 

@@ -1,20 +1,12 @@
 package dev.ordeal.workloads.execute;
 
-import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
-import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.HistoryWriter;
-import dev.ordeal.checker.reach.Reach;
-import dev.ordeal.checker.serial.VersionCheck;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Drive;
 import dev.ordeal.nemesis.cluster.EventLoop;
-import dev.ordeal.nemesis.fault.Control;
-import dev.ordeal.nemesis.fault.Fault;
-import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordDigests;
@@ -23,12 +15,9 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.results.site.ResultsSite;
-import dev.ordeal.workloads.plan.Extension;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunDefaults;
-import dev.ordeal.workloads.plan.RunRules;
-import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Runner;
@@ -41,9 +30,7 @@ import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.session.SystemSecrets;
 import dev.ordeal.workloads.session.UserChecks;
 import dev.ordeal.workloads.sim.Coverage;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
@@ -61,13 +48,6 @@ import org.slf4j.LoggerFactory;
 ///
 /// Use a session once, in one thread.
 public final class Session {
-
-    /// The judge's time after an interrupt.
-    private static final Bounds HASTY =
-            Bounds.defaults()
-                    .withTime(Duration.ofSeconds(2))
-                    .withExplainTime(Duration.ofSeconds(1));
-
     private Scenario scenario;
     private final OffsetDateTime at;
     private final RunDirectory directory;
@@ -92,7 +72,7 @@ public final class Session {
     private ClusterFactory clusters = LiveClusters::create;
     private boolean isAdapted;
     private boolean listsItself = true;
-    private boolean writesReports = true;
+    boolean writesReports = true;
 
     /// The system whose nodes run; null: they are simulated, or do not run yet.
     private volatile @Nullable TestedSystem system;
@@ -291,39 +271,6 @@ public final class Session {
                 .ifPresent(templates -> StoredJson.write(directory.requestTemplates(), templates));
     }
 
-    /// Records a deterministic run. While it leaves gaps that more strikes may close, it starts over with a longer plan.
-    /// The runs of a search are not extended, because they are judged together.
-    JudgedRun recordUntilReached(Supplier<JudgedRun> recording, Cancellation cancellation) {
-        RunRules rules = scenario.rules();
-        for (int attempt = 0; ; attempt++) {
-            JudgedRun judged = recording.get();
-            Judgement judgement = judged.judgement();
-            if (isOfSearch
-                    || !scenario.plan().requests().mayAddStrikes()
-                    || !(judgement.verdict() instanceof Verdict.Undecided)
-                    || judgement.wasCutShort()
-                    || cancellation.isCancelled()) {
-                return judged;
-            }
-            RunRecord record = JudgedRun.record(directory);
-            Optional<Extension> extension =
-                    Extension.closing(
-                            record.reach().map(Reach::gaps).orElse(List.of()), scenario, attempt);
-            if (extension.isEmpty() || !record.history().hasEnded()) {
-                return judged;
-            }
-            replan(extension.get().appendedTo(scenario.withRules(rules)));
-            notes.accept(
-                    "seed %s: too few strikes have counted, so the run starts over with %s s of load"
-                            .formatted(scenario.spec().seed(), scenario.spec().time().toSeconds()));
-            try {
-                Folders.delete(directory.nodes());
-            } catch (IOException e) {
-                throw RunDirectory.unwritable(directory.nodes(), e);
-            }
-        }
-    }
-
     /// Replaces the plan of the record.
     void replan(Scenario other) {
         scenario = other;
@@ -354,58 +301,16 @@ public final class Session {
         }
     }
 
-    /// Judges the record. After a cancellation it takes seconds, so that a large record may be undecided; `check` judges it again.
-    JudgedRun judge(Cancellation cancellation) {
-        CleanStartRun cleanStart = new CleanStartRun(scenario, directory, cancellation);
-        JudgedRun judged = judgeOnce(cancellation);
-        if (!cleanStart.isNeededBy(judged.judgement())) {
-            return judged;
-        }
-        notes.accept(
-                "seed %s: comparing it with a clean start of the new version"
-                        .formatted(scenario.spec().seed()));
-        progress.accept("on the new version alone");
-        cleanStart.addToRecord();
-        return judgeOnce(cancellation);
-    }
-
-    private JudgedRun judgeOnce(Cancellation cancellation) {
-        if (cancellation.isCancelled()) {
-            return judge(HASTY);
-        }
-        Cancellation.Registration stop = cancellation.onCancel(Thread.currentThread()::interrupt);
-        try (stop) {
-            return judge(Bounds.defaults());
-        }
-    }
-
-    private JudgedRun judge(Bounds bounds) {
-        return writesReports
-                ? JudgedRun.run(directory, null, new Judge(), bounds)
-                : JudgedRun.withoutReports(directory, new Judge(), bounds);
-    }
-
+    /// Writes the `spec.json` of the record, or replaces it.
     void writeFacts(long originNanos) {
         writeFacts(originNanos, List.of());
     }
 
+    /// Writes the `spec.json` of the record with further notes for the reader of the verdict.
     void writeFacts(long originNanos, List<String> moreNotes) {
-        List<String> sentences = new ArrayList<>(reservations(scenario.spec()));
-        if (scenario.spec().finalChecks().serial() != null && !scenario.isApplicationTry()) {
-            sentences.add(
-                    "this run did not make the serial check, which needs the tries of ordeal explore");
-        }
-        if (scenario.spec().upgradeFrom() != null && scenario.plan().upgrade().isEmpty()) {
-            sentences.add(
-                    "this result does not need the upgrade: all nodes ran the new version from the start");
-        } else if (scenario.spec().versionComparison().isPresent()
-                && !scenario.plan().onlyUpgrades()) {
-            sentences.add(
-                    "this run did not make the check \"%s\", which needs a run in which the upgrade is the only fault"
-                            .formatted(VersionCheck.NAME));
-        }
+        List<String> sentences = new ArrayList<>(RecordFacts.listReservations(scenario));
         sentences.addAll(moreNotes);
-        RunFacts facts = facts(scenario, originNanos, at, repeat, sentences);
+        RunFacts facts = RecordFacts.of(scenario, originNanos, at, repeat, sentences);
         directory.write(isOfSearch ? facts.inSearch() : facts);
     }
 
@@ -435,50 +340,5 @@ public final class Session {
 
     ClusterSpec clusterSpec() {
         return LiveClusters.spec(scenario, directory.nodes()).withNotes(notes);
-    }
-
-    /// The specification of a run, as the judge and the reports read it.
-    static RunFacts facts(
-            Scenario scenario,
-            long originNanos,
-            OffsetDateTime at,
-            String repeat,
-            List<String> reservations) {
-        RunSpec spec = scenario.spec();
-        return new RunFacts(
-                spec.workload().name(),
-                spec.systemName(),
-                spec.cluster().toString(),
-                spec.nodes(),
-                spec.clients(),
-                spec.rate(),
-                spec.time().toNanos(),
-                spec.timeout().toNanos(),
-                spec.keys(),
-                spec.faults().stream().map(Fault::text).toList(),
-                spec.seed(),
-                spec.bug(),
-                spec.fsync(),
-                spec.stopOnViolation(),
-                scenario.checks(),
-                originNanos,
-                at.toString(),
-                repeat,
-                reservations);
-    }
-
-    /// What the maintainers of the system do not promise under these faults.
-    private static List<String> reservations(RunSpec spec) {
-        Optional<TestedSystem> system =
-                spec.cluster() == ClusterKind.SIM
-                        ? Optional.empty()
-                        : Systems.named(spec.system()).map(spec.cluster()::running);
-        List<String> all = new ArrayList<>();
-        system.flatMap(TestedSystem::reservation).ifPresent(all::add);
-        if (spec.needs(Control.POWER)) {
-            system.flatMap(TestedSystem::lateSync).ifPresent(all::add);
-        }
-        Patience.whyNone(spec).ifPresent(all::add);
-        return all;
     }
 }

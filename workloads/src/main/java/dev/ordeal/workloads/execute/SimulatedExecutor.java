@@ -84,8 +84,9 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
     /// A recorded simulation ignores the cancellation: it is short, and the same seed must give the same record.
     @Override
     public JudgedRun record(Session session) {
-        return session.complete(
-                () -> session.recordUntilReached(() -> recordOnce(session), new Cancellation()));
+        return session.complete(() ->
+                new ExtendedRecording(session, new Cancellation())
+                        .record(() -> recordOnce(session)));
     }
 
     private static JudgedRun recordOnce(Session session) {
@@ -101,7 +102,7 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
         }
         RunInputs.write(directory, session.plan());
         RecordDigests.write(directory);
-        return session.judge(new Cancellation());
+        return new SessionJudge(session, new Cancellation()).judge();
     }
 
     @Override

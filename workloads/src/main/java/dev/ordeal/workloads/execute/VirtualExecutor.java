@@ -90,12 +90,12 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
 
     @Override
     public JudgedRun record(Session session) {
-        return session.complete(() ->
-                new UpgradeControls(session, cancellation)
-                        .addTo(
-                                session.recordUntilReached(
-                                        () -> new VirtualRecording(session, cancellation).run(),
-                                        cancellation)));
+        return session.complete(() -> {
+            JudgedRun judged =
+                    new ExtendedRecording(session, cancellation)
+                            .record(() -> new VirtualRecording(session, cancellation).run());
+            return new UpgradeControls(session, cancellation).addTo(judged);
+        });
     }
 
     @Override
@@ -144,7 +144,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                         ? plan
                         : plan.ignoring(programs.stream().map(CheckProgram::name).toList());
         directory.write(
-                Session.facts(judged, 0, OffsetDateTime.now(ZoneId.systemDefault()), "", List.of())
+                RecordFacts.of(judged, 0, OffsetDateTime.now(ZoneId.systemDefault()), "", List.of())
                         .inSearch());
         UserChecks.write(directory, plan, earlier);
         CleanStartRun.discardEarlier(directory);

@@ -208,7 +208,7 @@ final class VirtualRecording {
             }
         }
         RepeatedRun.setAside(directory, difference.get());
-        return session.judge(cancellation);
+        return new SessionJudge(session, cancellation).judge();
     }
 
     private JudgedRun withDiskNotes(JudgedRun judged) {
@@ -224,7 +224,7 @@ final class VirtualRecording {
     private JudgedRun judge() {
         CleanStartRun.discardEarlier(directory);
         RecordDigests.write(directory);
-        return session.judge(cancellation);
+        return new SessionJudge(session, cancellation).judge();
     }
 
     private JudgedRun noted(JudgedRun judged, List<String> sentences) {

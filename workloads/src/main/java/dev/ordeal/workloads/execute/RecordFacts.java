@@ -1,0 +1,85 @@
+package dev.ordeal.workloads.execute;
+
+import dev.ordeal.checker.serial.VersionCheck;
+import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.workloads.plan.Patience;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.plan.Scenario;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Derives the [RunFacts] of a record from its plan.
+final class RecordFacts {
+    private RecordFacts() {}
+
+    /// The specification of a run, as the judge and the reports read it.
+    static RunFacts of(
+            Scenario scenario,
+            long originNanos,
+            OffsetDateTime at,
+            String repeat,
+            List<String> reservations) {
+        RunSpec spec = scenario.spec();
+        return new RunFacts(
+                spec.workload().name(),
+                spec.systemName(),
+                spec.cluster().toString(),
+                spec.nodes(),
+                spec.clients(),
+                spec.rate(),
+                spec.time().toNanos(),
+                spec.timeout().toNanos(),
+                spec.keys(),
+                spec.faults().stream().map(Fault::text).toList(),
+                spec.seed(),
+                spec.bug(),
+                spec.fsync(),
+                spec.stopOnViolation(),
+                scenario.checks(),
+                originNanos,
+                at.toString(),
+                repeat,
+                reservations);
+    }
+
+    /// Lists what the reader of a verdict should know about this plan: what the maintainers of the system do not promise under its
+    /// faults, and which checks it cannot make.
+    static List<String> listReservations(Scenario scenario) {
+        List<String> sentences = new ArrayList<>(listUnpromised(scenario.spec()));
+        Patience.whyNone(scenario.spec()).ifPresent(sentences::add);
+        if (scenario.spec().finalChecks().serial() != null && !scenario.isApplicationTry()) {
+            sentences.add(
+                    "this run did not make the serial check, which needs the tries of ordeal explore");
+        }
+        if (scenario.spec().upgradeFrom() != null && scenario.plan().upgrade().isEmpty()) {
+            sentences.add(
+                    "this result does not need the upgrade: all nodes ran the new version from the start");
+        } else if (scenario.spec().versionComparison().isPresent()
+                && !scenario.plan().onlyUpgrades()) {
+            sentences.add(
+                    "this run did not make the check \"%s\", which needs a run in which the upgrade is the only fault"
+                            .formatted(VersionCheck.NAME));
+        }
+        return sentences;
+    }
+
+    private static List<String> listUnpromised(RunSpec spec) {
+        Optional<TestedSystem> system =
+                spec.cluster() == ClusterKind.SIM
+                        ? Optional.empty()
+                        : Systems.named(spec.system()).map(spec.cluster()::running);
+        List<String> sentences = new ArrayList<>();
+        system.flatMap(TestedSystem::reservation).ifPresent(sentences::add);
+        if (spec.needs(Control.POWER)) {
+            system.flatMap(TestedSystem::lateSync).ifPresent(sentences::add);
+        }
+        return sentences;
+    }
+}

@@ -1,0 +1,49 @@
+package dev.ordeal.workloads.execute;
+
+import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.workloads.session.JudgedRun;
+import java.time.Duration;
+
+/// Judges the record of a session, and writes its reports. After a cancellation it takes only seconds, so that a large record may be
+/// undecided; `ordeal check` judges it again.
+record SessionJudge(Session session, Cancellation cancellation) {
+    /// The judge's time after an interrupt.
+    private static final Bounds HASTY =
+            Bounds.defaults()
+                    .withTime(Duration.ofSeconds(2))
+                    .withExplainTime(Duration.ofSeconds(1));
+
+    /// Judges the record. If the check of an upgrade asks for a clean start of the new version, it adds such a run to the record,
+    /// and judges again.
+    JudgedRun judge() {
+        CleanStartRun cleanStart =
+                new CleanStartRun(session.plan(), session.directory(), cancellation);
+        JudgedRun judged = judgeUntilCancelled();
+        if (!cleanStart.isNeededBy(judged.judgement())) {
+            return judged;
+        }
+        session.notes.accept(
+                "seed %s: comparing it with a clean start of the new version"
+                        .formatted(session.plan().spec().seed()));
+        session.progress.accept("on the new version alone");
+        cleanStart.addToRecord();
+        return judgeUntilCancelled();
+    }
+
+    private JudgedRun judgeUntilCancelled() {
+        if (cancellation.isCancelled()) {
+            return judgeWithin(HASTY);
+        }
+        Cancellation.Registration stop = cancellation.onCancel(Thread.currentThread()::interrupt);
+        try (stop) {
+            return judgeWithin(Bounds.defaults());
+        }
+    }
+
+    private JudgedRun judgeWithin(Bounds bounds) {
+        return session.writesReports
+                ? JudgedRun.run(session.directory(), null, new Judge(), bounds)
+                : JudgedRun.withoutReports(session.directory(), new Judge(), bounds);
+    }
+}
