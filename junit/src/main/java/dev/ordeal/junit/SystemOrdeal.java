@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.RunDefaults;
@@ -56,7 +57,7 @@ public final class SystemOrdeal {
     private boolean hasFixedKeys;
     private ClusterKind cluster = RunDefaults.CLUSTER;
     private final List<String> allowed = new ArrayList<>();
-    private Session.ClusterFactory clusters = LiveClusters::create;
+    private SessionOptions.ClusterFactory clusters = LiveClusters::create;
     private boolean isBuiltIn;
     private @Nullable String bug;
     @Nullable JudgedRun judged;
@@ -161,7 +162,7 @@ public final class SystemOrdeal {
         return this;
     }
 
-    SystemOrdeal on(Session.ClusterFactory factory) {
+    SystemOrdeal on(SessionOptions.ClusterFactory factory) {
         clusters = factory;
         return this;
     }
@@ -181,13 +182,13 @@ public final class SystemOrdeal {
                     Executor.of(scenario)
                             .record(
                                     Session.begin(
-                                                    scenario.withRules(
-                                                            scenario.rules().allowing(allowed)),
-                                                    folder)
-                                            .repeatedBy("-Dordeal.seed=" + seed)
-                                            .on(clusters)
-                                            .choosingRate(rate.isEmpty())
-                                            .adapting(this::possible));
+                                            scenario.withRules(scenario.rules().allowing(allowed)),
+                                            folder,
+                                            SessionOptions.DEFAULT
+                                                    .repeatedBy("-Dordeal.seed=" + seed)
+                                                    .on(clusters)
+                                                    .choosingRate(rate.isEmpty())
+                                                    .adapting(this::possible)));
         } finally {
             Instances.remove(name);
         }

@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.RunException;
 import dev.ordeal.workloads.search.PlanSource;
@@ -145,16 +146,20 @@ public record RealBugHunt(int hunts, Duration budget, Duration quiet, Path resul
     private Run once(RealBug bug, Setting setting, Scenario scenario, boolean untilSeen) {
         long seed = scenario.spec().seed();
         Session session =
-                Session.begin(scenario, results, scenario.spec().title())
-                        .repeatedBy(setting.repeat(bug.id(), seed))
-                        .adapting((planned, cluster) -> {
-                            Scenario plan =
-                                    LiveClusters.requireFaults(
-                                            setting.scenario(seed, cluster), cluster);
-                            return untilSeen && !plan.spec().cluster().isVirtual()
-                                    ? plan.with(plan.spec().stoppingOnViolation(), plan.plan())
-                                    : plan;
-                        });
+                Session.begin(
+                        scenario,
+                        results,
+                        SessionOptions.DEFAULT
+                                .repeatedBy(setting.repeat(bug.id(), seed))
+                                .adapting((planned, cluster) -> {
+                                    Scenario plan =
+                                            LiveClusters.requireFaults(
+                                                    setting.scenario(seed, cluster), cluster);
+                                    return untilSeen && !plan.spec().cluster().isVirtual()
+                                            ? plan.with(
+                                                    plan.spec().stoppingOnViolation(), plan.plan())
+                                            : plan;
+                                }));
         JudgedRun judged = Executor.of(scenario).record(session);
         List<Finding> violated = judged.judgement().violated();
         History history = JudgedRun.record(session.directory()).history();

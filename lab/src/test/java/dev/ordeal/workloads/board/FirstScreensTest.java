@@ -9,6 +9,7 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.sim.Draw;
@@ -139,7 +140,8 @@ final class FirstScreensTest {
     }
 
     private JudgedRun record(Scenario plan) {
-        return Executor.of(plan).record(Session.begin(plan, results).ofSearch().unlisted());
+        return Executor.of(plan)
+                .record(Session.begin(plan, results, SessionOptions.DEFAULT.ofSearch().unlisted()));
     }
 
     private static Path directoryOf(JudgedRun judged) {

@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.triage.BugId;
@@ -207,7 +208,9 @@ final class SimulationTest {
                         .orElseThrow()
                         .scenario();
         List<String> story =
-                Executor.of(violated).record(Session.begin(violated, folder, "run")).story();
+                Executor.of(violated)
+                        .record(Session.begin(violated, folder, "run", SessionOptions.DEFAULT))
+                        .story();
         assertThat(String.join("\n", story))
                 .containsPattern(
                         "n\\d: \\d\\.\\d+ s from (n\\d): PreVote of term (\\d+), granted\\R.*\\1: PreVote of term \\2, granted")

@@ -10,6 +10,7 @@ import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.RunException;
 import dev.ordeal.workloads.search.Search;
@@ -173,11 +174,14 @@ public final class Retest {
     /// An application is slow to start, so its replay is recorded at once, in a new process. If that shows the bug, it is the only run.
     private Tried replay(Scenario plan, Regression regression, Executor executor) {
         Session session =
-                Session.begin(plan, results)
-                        .ofSearch()
-                        .tentative()
-                        .repeating(judgement -> true)
-                        .withProgress(state -> progress.accept("replaying it, " + state));
+                Session.begin(
+                        plan,
+                        results,
+                        SessionOptions.DEFAULT
+                                .ofSearch()
+                                .tentative()
+                                .repeating(judgement -> true)
+                                .withProgress(state -> progress.accept("replaying it, " + state)));
         RunDirectory directory = session.directory();
         BugId expected = regression.expected();
         new TriageNotes(
@@ -208,7 +212,10 @@ public final class Retest {
             return new Tried(Try.of(plan, executor), null, null);
         }
         Session session =
-                Session.begin(plan, results).ofSearch().adapting(LiveClusters::requireFaults);
+                Session.begin(
+                        plan,
+                        results,
+                        SessionOptions.DEFAULT.ofSearch().adapting(LiveClusters::requireFaults));
         try {
             JudgedRun judged = executor.record(session);
             RunRecord record = JudgedRun.record(session.directory());

@@ -6,6 +6,7 @@ import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.session.Failure;
@@ -72,8 +73,13 @@ final class RecordedTries implements ChanceShrinker.Tries, AutoCloseable {
     @Override
     public boolean shows(Scenario scenario) {
         long beganNanos = System.nanoTime();
-        Session session = Session.begin(scenario, folder, "shrunk-" + scenario.spec().title());
-        session.repeatedBy(Program.command("replay", amongResults(session.directory()).plan()));
+        Session session =
+                Session.begin(
+                        scenario,
+                        folder,
+                        "shrunk-" + scenario.spec().title(),
+                        SessionOptions.DEFAULT.repeatedBy(directory ->
+                                Program.command("replay", amongResults(directory).plan())));
 
         count++;
         try {

@@ -17,6 +17,7 @@ import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
@@ -40,19 +41,27 @@ public final class SharedRecord implements AutoCloseable {
     private final Session session;
 
     /// Prepares the run in a folder that [#close] deletes.
-    public SharedRecord(Scenario plan, Path folder) {
+    ///
+    /// @param progress receives a line each second while the plan runs
+    public SharedRecord(Scenario plan, Path folder, Consumer<String> progress) {
         this.plan = plan;
         this.folder = folder;
-        session = Session.begin(plan, folder).ofSearch().withoutReports();
+        session =
+                Session.begin(
+                        plan,
+                        folder,
+                        SessionOptions.DEFAULT
+                                .ofSearch()
+                                .withoutReports()
+                                .repeating(judgement -> true)
+                                .withProgress(progress));
     }
 
     /// Runs the plan. A try has shown its anomalies before, so this is their repetition in a new process.
     ///
     /// @throws ClusterException if the run fails
-    public Outcome run(Cancellation cancellation, Consumer<String> progress) {
-        JudgedRun judged =
-                Executor.of(plan, cancellation)
-                        .record(session.repeating(judgement -> true).withProgress(progress));
+    public Outcome run(Cancellation cancellation) {
+        JudgedRun judged = Executor.of(plan, cancellation).record(session);
         return Outcome.ofRecord(
                 plan, JudgedRun.record(session.directory()), judged.judgement(), cancellation);
     }
@@ -73,7 +82,7 @@ public final class SharedRecord implements AutoCloseable {
 
     /// Makes the record of an [isolated][#isolate] bug among the results.
     public Confirmed copyFor(Violation isolated, Path results) {
-        RunDirectory copy = Session.begin(plan, results).directory();
+        RunDirectory copy = Session.begin(plan, results, SessionOptions.DEFAULT).directory();
         try {
             Folders.copyAll(session.directory().path(), copy.path());
             ObjectNode spec = StoredJson.read(copy.spec(), ObjectNode.class, "is damaged");

@@ -13,6 +13,7 @@ import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Try;
@@ -404,11 +405,15 @@ public final class Triage {
     private Optional<Confirmed> confirm(
             Scenario plan, BugId bug, String prefix, Consumer<RunDirectory> addNotes) {
         Session session =
-                Session.begin(plan, results, prefix + plan.spec().title())
-                        .ofSearch()
-                        .repeating(judgement -> shownIn(judgement, plan, bug).isPresent())
-                        .withControlsUntil(interrupt)
-                        .withProgress(listener::confirming);
+                Session.begin(
+                        plan,
+                        results,
+                        prefix + plan.spec().title(),
+                        SessionOptions.DEFAULT
+                                .ofSearch()
+                                .repeating(judgement -> shownIn(judgement, plan, bug).isPresent())
+                                .withControlsUntil(interrupt)
+                                .withProgress(listener::confirming));
         addNotes.accept(session.directory());
         TriageNotes.read(session.directory()).withCheck(bug.check()).write(session.directory());
         try {

@@ -28,7 +28,7 @@ record ExtendedRecording(Session session, Cancellation cancellation) {
             JudgedRun judged = recording.get();
             Scenario scenario = session.plan();
             Judgement judgement = judged.judgement();
-            if (session.isOfSearch
+            if (session.options().purpose().isOfSearch()
                     || !scenario.plan().requests().mayAddStrikes()
                     || !(judgement.verdict() instanceof Verdict.Undecided)
                     || judgement.wasCutShort()
@@ -43,7 +43,7 @@ record ExtendedRecording(Session session, Cancellation cancellation) {
                 return judged;
             }
             session.replan(extension.get().appendedTo(scenario.withRules(rules)));
-            session.notes.accept(
+            session.note(
                     "seed %s: too few strikes have counted, so the run starts over with %s s of load"
                             .formatted(
                                     scenario.spec().seed(),

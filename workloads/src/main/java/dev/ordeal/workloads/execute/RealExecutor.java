@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordDigests;
+import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.plan.SpareClients;
@@ -33,10 +34,13 @@ record RealExecutor(Cancellation cancellation) implements Executor {
             Path results = Files.createTempDirectory("ordeal-try");
             try {
                 Session session =
-                        Session.begin(plan, results)
-                                .ofSearch()
-                                .unlisted()
-                                .adapting(LiveClusters::requireFaults);
+                        Session.begin(
+                                plan,
+                                results,
+                                SessionOptions.DEFAULT
+                                        .ofSearch()
+                                        .unlisted()
+                                        .adapting(LiveClusters::requireFaults));
                 Judgement judgement = record(session).judgement();
                 RunRecord record = JudgedRun.record(session.directory());
                 return Outcome.ofRecord(plan, record, judgement, cancellation);
@@ -50,13 +54,13 @@ record RealExecutor(Cancellation cancellation) implements Executor {
 
     @Override
     public JudgedRun record(Session session) {
-        return session.complete(() -> {
+        return session.recordOrCleanUp(() -> {
             EventLoop loop = new EventLoop();
             long originNanos = loop.nanos();
             session.writeFacts(originNanos);
             Cluster cluster = session.createCluster(loop);
             try {
-                session.drive(
+                session.withRunner(
                         cluster,
                         loop,
                         originNanos,
@@ -76,7 +80,7 @@ record RealExecutor(Cancellation cancellation) implements Executor {
             cluster.close();
         } catch (RuntimeException e) {
             LoggerFactory.getLogger(RealExecutor.class).warn("the clean-up failed", e);
-            session.notes.accept("warning: the clean-up failed: " + Failure.inOneLine(e));
+            session.note("warning: the clean-up failed: " + Failure.inOneLine(e));
         }
     }
 
@@ -85,7 +89,8 @@ record RealExecutor(Cancellation cancellation) implements Executor {
                 cancellation.onCancel(() -> loop.after(0, runner::interrupt));
         try (interrupt) {
             loop.runUntil(runner.start());
-            if (session.choosesRate) {
+            if (session.options().setup().choosesRate()
+                    && RunDefaults.fitsLoadToMachine(session.plan().spec())) {
                 loop.runUntil(runner.warmUp());
                 runner.chosenRate()
                         .ifPresent(rate ->
@@ -107,7 +112,7 @@ record RealExecutor(Cancellation cancellation) implements Executor {
     private static void announceLoad(Session session, boolean hasChosenRate) {
         RunSpec spec = session.plan().spec();
         if (hasChosenRate || SpareClients.removedFrom(session.plan()).clients() < spec.clients()) {
-            session.notes.accept(
+            session.note(
                     "the load has a rate of %s operations per second%s, and %s"
                             .formatted(
                                     BigDecimal.valueOf(spec.rate())

@@ -17,15 +17,12 @@ import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.PlanJson;
-import dev.ordeal.workloads.plan.RunDefaults;
-import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Runner;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.OldSystems;
-import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.session.SystemSecrets;
 import dev.ordeal.workloads.session.UserChecks;
@@ -36,170 +33,61 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/// The folder and the options of one recorded run. An [Executor] runs it.
+/// One recorded run: its directory, its current plan and its [options][SessionOptions]. An [Executor] takes it through the steps that
+/// all kinds of cluster share, and these steps write the record.
 ///
 /// Use a session once, in one thread.
 public final class Session {
-    private Scenario scenario;
-    private final OffsetDateTime at;
     private final RunDirectory directory;
-    private String repeat;
-    Consumer<String> notes = note -> {};
-    Consumer<String> progress = line -> {};
-    boolean isOfSearch;
-    boolean isTentative;
-    boolean choosesRate;
+    private final SessionOptions options;
+    private final OffsetDateTime beganAt;
+    private Scenario scenario;
 
-    /// Null unless the run is [#tentative], and has reached its end.
-    Outcome.@Nullable Trace trace;
+    /// Whether the plan has been stored. From then on, a run that fails keeps its record.
+    private boolean hasStoredPlan;
 
-    /// Whether a judgement has the violation that an earlier run of the plan showed; null: there was no such run.
-    @Nullable Predicate<Judgement> repeatsViolation;
-
-    /// Null: that of the executor.
-    @Nullable Cancellation endOfControls;
-
-    private Adaptation adaptation = (plan, cluster) -> plan;
-    private Watcher watcher = (time, runner) -> () -> {};
-    private ClusterFactory clusters = LiveClusters::create;
-    private boolean isAdapted;
-    private boolean listsItself = true;
-    boolean writesReports = true;
+    /// Null unless the run is [tentative][SessionOptions#tentative], and has reached its end.
+    private Outcome.@Nullable Trace trace;
 
     /// The system whose nodes run; null: they are simulated, or do not run yet.
     private volatile @Nullable TestedSystem system;
 
-    /// Null: nobody debugs the run.
-    SimulatedJvm.@Nullable Debugging debugging;
-
-    public interface Adaptation {
-        /// Returns the part of the scenario that the cluster can carry out. Called before any node starts. If it throws, there is
-        /// no run and no record.
-        Scenario to(Scenario scenario, Cluster cluster);
-    }
-
-    public interface ClusterFactory {
-        Cluster create(ClusterKind kind, ClusterSpec spec, EventLoop loop);
-    }
-
-    public interface Watcher {
-
-        /// Begins to watch a run, and returns how to end that.
-        Runnable watch(Drive time, Runner runner);
-    }
-
-    private Session(Scenario scenario, OffsetDateTime at, RunDirectory directory) {
+    private Session(
+            Scenario scenario,
+            OffsetDateTime beganAt,
+            RunDirectory directory,
+            SessionOptions options) {
         this.scenario = scenario;
-        this.at = at;
+        this.beganAt = beganAt;
         this.directory = directory;
-        this.repeat = Program.command("replay", directory.plan());
+        this.options = options;
     }
 
     /// Creates the folder of a new run, named after its scenario.
-    public static Session begin(Scenario scenario, Path results) {
-        return begin(scenario, results, scenario.spec().title());
+    public static Session begin(Scenario scenario, Path results, SessionOptions options) {
+        return begin(scenario, results, scenario.spec().title(), options);
     }
 
     /// Creates the folder of a new run.
     ///
     /// @param title the end of the folder's name, after the time
-    public static Session begin(Scenario scenario, Path results, String title) {
+    public static Session begin(
+            Scenario scenario, Path results, String title, SessionOptions options) {
         SystemSecrets.register(scenario.spec().system());
         OldSystems.prepare(scenario.spec(), note -> {});
         OffsetDateTime now =
                 OffsetDateTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.MILLIS);
         RunDirectory directory = RunDirectory.create(results, now.toLocalDateTime(), title);
-        return new Session(scenario, now, directory);
+        return new Session(scenario, now, directory, options);
     }
 
-    /// Names this command line in the record, for repeating the run.
-    public Session repeatedBy(String command) {
-        repeat = command;
-        return this;
-    }
-
-    public Session adapting(Adaptation toCluster) {
-        adaptation = toCluster;
-        return this;
-    }
-
-    /// Says whether the user has left the rate open. A run on real nodes then takes the plan's rate as an upper limit, and
-    /// stores its plan with the rate that it has chosen.
-    public Session choosingRate(boolean isOpen) {
-        choosesRate = isOpen && RunDefaults.fitsLoadToMachine(scenario.spec());
-        return this;
-    }
-
-    /// Lets `factory` create the cluster of a run in real time.
-    public Session on(ClusterFactory factory) {
-        clusters = factory;
-        return this;
-    }
-
-    public Session watchedBy(Watcher ofRunner) {
-        watcher = ofRunner;
-        return this;
-    }
-
-    /// Gives sentences about the cluster to `reader`, on any thread.
-    public Session withNotes(Consumer<String> reader) {
-        notes = reader;
-        return this;
-    }
-
-    /// Gives `reader` the progress of a run in virtual time, a line each second, on any thread. Other runs have a [Watcher].
-    public Session withProgress(Consumer<String> reader) {
-        progress = reader;
-        return this;
-    }
-
-    /// Makes this run one of a search with several seeds: it may lack some of the kinds of faults. Whoever searches asks for each
-    /// kind once, over all runs.
-    public Session ofSearch() {
-        isOfSearch = true;
-        return this;
-    }
-
-    /// Makes this run the repetition of one that was violated. In virtual time it gets a new process, and is not repeated again if it
-    /// shows the same violation.
-    public Session repeating(Predicate<Judgement> hasSameViolation) {
-        repeatsViolation = hasSameViolation;
-        return this;
-    }
-
-    /// Lets this end the runs that test a violated upgrade on each version alone, although the run itself cannot be cancelled.
-    public Session withControlsUntil(Cancellation interrupt) {
-        endOfControls = interrupt;
-        return this;
-    }
-
-    /// Leaves the site of all runs to the caller. It takes longer with each run, so whoever makes many writes it less often.
-    public Session unlisted() {
-        listsItself = false;
-        return this;
-    }
-
-    /// For a record of which only copies are reported. A report of a large application can take a minute.
-    public Session withoutReports() {
-        writesReports = false;
-        return unlisted();
-    }
-
-    /// Makes a run in virtual time serve as a try, too: it has an [#outcome], and the caller publishes or deletes its record.
-    public Session tentative() {
-        isTentative = true;
-        return unlisted();
-    }
-
-    /// Of a [#tentative] run; empty if it did not reach its end.
+    /// Returns the outcome of a [tentative][SessionOptions#tentative] run; empty if it did not reach its end.
     public Optional<Outcome> outcome(Judgement judgement) {
         return Optional.ofNullable(trace)
                 .map(observed -> {
@@ -215,20 +103,22 @@ public final class Session {
                 });
     }
 
-    /// Lets a debugger into the JVM in which the nodes run in virtual time.
-    ///
-    /// @param atNanos the time at which all threads stop and wait for it
-    public Session debuggedAt(int port, long atNanos) {
-        Runnable waits =
-                () ->
-                        notes.accept(
-                                String.format(
-                                        Locale.ROOT,
-                                        "at %.3f s, all threads are suspended: attach a debugger to localhost:%s",
-                                        atNanos / 1e9,
-                                        port));
-        debugging = new SimulatedJvm.Debugging(port, atNanos, waits);
-        return this;
+    /// Keeps the trace for the [#outcome]; null: the run starts over, and has none yet.
+    void keepTrace(Outcome.@Nullable Trace observed) {
+        trace = observed;
+    }
+
+    SessionOptions options() {
+        return options;
+    }
+
+    /// Passes a sentence on to the user.
+    void note(String sentence) {
+        options.listeners().notes().accept(sentence);
+    }
+
+    void showProgress(String line) {
+        options.listeners().progress().accept(line);
     }
 
     public RunDirectory directory() {
@@ -240,17 +130,17 @@ public final class Session {
         return scenario;
     }
 
-    /// Runs `recording`, and lists the run on the site. If it fails, the record gets the reason, or is deleted if no node was started.
-    JudgedRun complete(Supplier<JudgedRun> recording) {
+    /// Runs `recording`, and adds the run to the site of all runs. If it fails, the record gets the reason, or is deleted if no node was started.
+    JudgedRun recordOrCleanUp(Supplier<JudgedRun> recording) {
         try {
             JudgedRun judged = recording.get();
-            listRun();
+            addToSite();
             return judged;
         } catch (RuntimeException e) {
-            if (isAdapted) {
+            if (hasStoredPlan) {
                 LoggerFactory.getLogger(Session.class).error("the run failed", e);
                 RecordDigests.failed(directory, Failure.inOneLine(e));
-                listRun();
+                addToSite();
             } else {
                 directory.delete();
             }
@@ -258,10 +148,11 @@ public final class Session {
         }
     }
 
-    /// Stores the part of the plan that the cluster can run. The record must expect only the faults that it can inject.
-    void adaptTo(Cluster cluster, long originNanos) {
-        scenario = adaptation.to(scenario, cluster);
-        isAdapted = true;
+    /// Reduces the plan to what the cluster can run, and stores it with the files that its checks need. The record must expect only
+    /// the faults that the cluster can inject.
+    void adaptAndStorePlan(Cluster cluster, long originNanos) {
+        scenario = options.setup().adaptation().adapt(scenario, cluster);
+        hasStoredPlan = true;
         writeFacts(originNanos);
         Folders.write(directory.plan(), PlanJson.write(scenario));
         UserChecks.write(directory, scenario);
@@ -277,10 +168,11 @@ public final class Session {
         Folders.write(directory.plan(), PlanJson.write(scenario));
     }
 
-    /// Hands `driver` a runner that writes the history of this record.
-    void drive(Cluster cluster, Drive time, long originNanos, Consumer<Runner> driver) {
+    /// Stores the plan, creates a [Runner] that writes the history of this record, and lets `driver` run it. Afterwards it stores the
+    /// plan again if the runner has extended it.
+    void withRunner(Cluster cluster, Drive time, long originNanos, Consumer<Runner> driver) {
         try (HistoryWriter history = new HistoryWriter(directory.history())) {
-            adaptTo(cluster, originNanos);
+            adaptAndStorePlan(cluster, originNanos);
             Runner runner =
                     new Runner(
                             scenario,
@@ -290,7 +182,8 @@ public final class Session {
                             Patience.of(scenario).ofPrograms().isZero()
                                     ? null
                                     : draft -> UserChecks.runPrograms(directory, draft::writeTo));
-            Runnable endOfWatching = watcher.watch(time, runner);
+            Runnable endOfWatching =
+                    options.listeners().watcher().watch(time, runner, this::waitsFor);
             try {
                 driver.accept(runner);
             } finally {
@@ -310,13 +203,19 @@ public final class Session {
     void writeFacts(long originNanos, List<String> moreNotes) {
         List<String> sentences = new ArrayList<>(RecordFacts.listReservations(scenario));
         sentences.addAll(moreNotes);
-        RunFacts facts = RecordFacts.of(scenario, originNanos, at, repeat, sentences);
-        directory.write(isOfSearch ? facts.inSearch() : facts);
+        RunFacts facts =
+                RecordFacts.of(
+                        scenario,
+                        originNanos,
+                        beganAt,
+                        options.output().repeatCommand().apply(directory),
+                        sentences);
+        directory.write(options.purpose().isOfSearch() ? facts.inSearch() : facts);
     }
 
     /// Adds the run to the site of all runs. The next run repairs what goes wrong here, so this run does not fail.
-    private void listRun() {
-        if (!listsItself) {
+    private void addToSite() {
+        if (!options.output().updatesSite()) {
             return;
         }
         try {
@@ -326,19 +225,20 @@ public final class Session {
         }
     }
 
+    /// Creates the cluster of the plan, without starting its nodes.
     Cluster createCluster(EventLoop loop) {
         ClusterSpec spec = clusterSpec();
         system = spec.system();
-        return clusters.create(scenario.spec().cluster(), spec, loop);
+        return options.setup().clusters().create(scenario.spec().cluster(), spec, loop);
     }
 
     /// What the start waits for, if not for the nodes.
-    public Optional<String> waitsFor() {
+    private Optional<String> waitsFor() {
         TestedSystem started = system;
         return started == null ? Optional.empty() : started.waitsFor();
     }
 
     ClusterSpec clusterSpec() {
-        return LiveClusters.spec(scenario, directory.nodes()).withNotes(notes);
+        return LiveClusters.spec(scenario, directory.nodes()).withNotes(this::note);
     }
 }

@@ -23,10 +23,10 @@ record SessionJudge(Session session, Cancellation cancellation) {
         if (!cleanStart.isNeededBy(judged.judgement())) {
             return judged;
         }
-        session.notes.accept(
+        session.note(
                 "seed %s: comparing it with a clean start of the new version"
                         .formatted(session.plan().spec().seed()));
-        session.progress.accept("on the new version alone");
+        session.showProgress("on the new version alone");
         cleanStart.addToRecord();
         return judgeUntilCancelled();
     }
@@ -42,7 +42,7 @@ record SessionJudge(Session session, Cancellation cancellation) {
     }
 
     private JudgedRun judgeWithin(Bounds bounds) {
-        return session.writesReports
+        return session.options().output().writesReports()
                 ? JudgedRun.run(session.directory(), null, new Judge(), bounds)
                 : JudgedRun.withoutReports(session.directory(), new Judge(), bounds);
     }

@@ -84,7 +84,7 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
     /// A recorded simulation ignores the cancellation: it is short, and the same seed must give the same record.
     @Override
     public JudgedRun record(Session session) {
-        return session.complete(() ->
+        return session.recordOrCleanUp(() ->
                 new ExtendedRecording(session, new Cancellation())
                         .record(() -> recordOnce(session)));
     }
@@ -94,7 +94,7 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
         RunDirectory directory = session.directory();
         session.writeFacts(ORIGIN_NANOS);
         try (Cluster cluster = Simulation.cluster(session.plan(), directory.nodes(), time)) {
-            session.drive(
+            session.withRunner(
                     cluster,
                     time,
                     ORIGIN_NANOS,

@@ -20,7 +20,9 @@ import java.util.Objects;
 /// Tells whether the violation of a recorded run needs its upgrade, by running its plan on each version alone.
 record UpgradeControls(Session session, Cancellation cancellation) {
     UpgradeControls {
-        cancellation = Objects.requireNonNullElse(session.endOfControls, cancellation);
+        cancellation =
+                Objects.requireNonNullElse(
+                        session.options().purpose().endOfControls(), cancellation);
     }
 
     /// Returns the run unchanged unless it is a violated upgrade.
@@ -40,8 +42,8 @@ record UpgradeControls(Session session, Cancellation cancellation) {
                         .filter(each -> each.check().equals(reported))
                         .findFirst()
                         .orElse(violated.getFirst());
-        session.notes.accept("running the same plan on each version alone");
-        session.progress.accept("on each version alone");
+        session.note("running the same plan on each version alone");
+        session.showProgress("on each version alone");
         new VersionsAlone(
                         run(old.running(Runs.ONLY_OLD), finding),
                         run(old.running(Runs.ONLY_NEW), finding),

@@ -90,7 +90,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
 
     @Override
     public JudgedRun record(Session session) {
-        return session.complete(() -> {
+        return session.recordOrCleanUp(() -> {
             JudgedRun judged =
                     new ExtendedRecording(session, cancellation)
                             .record(() -> new VirtualRecording(session, cancellation).run());

@@ -20,17 +20,20 @@ import dev.ordeal.workloads.session.UserChecks;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Records one run in virtual time, and confirms a violation by repeating the run in a new process. A run that is itself such a
-/// [repetition][Session#repeating] needs no other.
+/// [repetition][SessionOptions#repeating] needs no other.
 final class VirtualRecording {
     private static final String NOT_REPEATED =
             "this violation was not yet repeated in a new process. To confirm it: ";
 
     private final Session session;
+    private final SessionOptions.Purpose purpose;
+    private final SessionOptions.@Nullable DebuggerStop debugger;
     private final RunDirectory directory;
     private final Cancellation cancellation;
 
@@ -42,6 +45,8 @@ final class VirtualRecording {
 
     VirtualRecording(Session session, Cancellation cancellation) {
         this.session = session;
+        this.purpose = session.options().purpose();
+        this.debugger = session.options().setup().debugger();
         this.directory = session.directory();
         this.cancellation = cancellation;
     }
@@ -52,21 +57,16 @@ final class VirtualRecording {
         }
         session.writeFacts(0);
         try (Cluster neverStarted = session.createCluster(new EventLoop())) {
-            session.adaptTo(neverStarted, 0);
+            session.adaptAndStorePlan(neverStarted, 0);
         }
         RunSeries series = new RunSeries(session.plan());
         session.replan(series.current());
-        if (!session.isTentative) {
+        if (!purpose.isTentative()) {
             directory.publish();
         }
-        SimulatedJvm.Debugging debugging = session.debugging;
         try {
             return toEndOf(
-                    series,
-                    runIn(
-                            debugging == null
-                                    ? nextJvm()
-                                    : SimulatedJvm.start(options(), debugging)));
+                    series, runIn(debugger == null ? nextJvm() : startDebuggedJvm(debugger)));
         } finally {
             if (ownJvm != null && ownJvm.reclaim()) {
                 ownJvm.close();
@@ -74,8 +74,21 @@ final class VirtualRecording {
         }
     }
 
+    private SimulatedJvm startDebuggedJvm(SessionOptions.DebuggerStop stop) {
+        String invitation =
+                String.format(
+                        Locale.ROOT,
+                        "at %.3f s, all threads are suspended: attach a debugger to localhost:%s",
+                        stop.atNanos() / 1e9,
+                        stop.port());
+        return SimulatedJvm.start(
+                options(),
+                new SimulatedJvm.Debugging(
+                        stop.port(), stop.atNanos(), () -> session.note(invitation)));
+    }
+
     private SimulatedJvm nextJvm() {
-        if (session.repeatsViolation == null) {
+        if (purpose.hasSameViolation() == null) {
             return SimulatedJvm.idleOrNew(options());
         }
         if (ownJvm == null || !ownJvm.reclaim()) {
@@ -94,7 +107,7 @@ final class VirtualRecording {
         Scenario longer = series.current();
         Optional<String> missing = LateWork.pending(judged.judgement().findings());
         if (missing.isPresent()) {
-            session.notes.accept(
+            session.note(
                     "seed %s: the missing work may only be late, running again with a longer wait: %s"
                             .formatted(plan.spec().seed(), missing.get()));
             lateWork =
@@ -113,18 +126,18 @@ final class VirtualRecording {
     private @Nullable RepeatedRun runIn(SimulatedJvm jvm) {
         Scenario plan = session.plan();
         boolean isNew = jvm.isNew();
-        if (session.debugging == null) {
-            jvm.reportTo(session.progress);
+        if (debugger == null) {
+            jvm.reportTo(session::showProgress);
         }
         // A single run has no limit: its user sees the progress, and may have attached a debugger.
-        CpuLimit limit = session.isOfSearch ? CpuLimit.watch(jvm, plan) : null;
+        CpuLimit limit = purpose.isOfSearch() ? CpuLimit.watch(jvm, plan) : null;
         Cancellation.Registration stop = cancellation.onCancel(jvm::kill);
         SimulatedJvm.Result result;
         try (limit;
                 stop) {
-            session.trace = null;
+            session.keepTrace(null);
             result =
-                    session.isTentative
+                    purpose.isTentative()
                             ? jvm.runWithTrace(plan, directory)
                             : jvm.run(plan, directory, null);
         } catch (ClusterException e) {
@@ -134,7 +147,7 @@ final class VirtualRecording {
                     throw new ClusterException(
                             why.orElse("interrupted before the first node had started"), e);
                 }
-                why.ifPresent(session.notes);
+                why.ifPresent(session::note);
                 writeNotes(why.stream().toList());
                 return null;
             }
@@ -144,9 +157,9 @@ final class VirtualRecording {
             }
             return runIn(SimulatedJvm.start(options()));
         }
-        if (session.isTentative) {
+        if (purpose.isTentative()) {
             Path files = jvm.lastTry().path();
-            session.trace =
+            session.keepTrace(
                     new Outcome.Trace(
                             EventFile.read(files.resolve(EventFile.NAME)),
                             TimerFile.read(files),
@@ -155,7 +168,7 @@ final class VirtualRecording {
                             List.of(),
                             List.of(),
                             Map.of(),
-                            Map.of());
+                            Map.of()));
         }
         jvm.release();
         RunInputs.write(directory, plan);
@@ -170,8 +183,8 @@ final class VirtualRecording {
             return judged;
         }
         if (run != null
-                && session.repeatsViolation != null
-                && session.repeatsViolation.test(judged.judgement())) {
+                && purpose.hasSameViolation() != null
+                && purpose.hasSameViolation().test(judged.judgement())) {
             return withDiskNotes(judged);
         }
         JudgedRun unrepeated =
@@ -179,7 +192,7 @@ final class VirtualRecording {
         if (run == null || cancellation.isCancelled()) {
             return unrepeated;
         }
-        session.notes.accept(
+        session.note(
                 "seed %s: found, repeating it: %s"
                         .formatted(
                                 session.plan().spec().seed(),
@@ -246,7 +259,7 @@ final class VirtualRecording {
 
     private SimulatedJvm newJvm() {
         SimulatedJvm jvm = SimulatedJvm.start(options());
-        jvm.reportTo(line -> session.progress.accept("again " + line));
+        jvm.reportTo(line -> session.showProgress("again " + line));
         cancellation.onCancel(jvm::kill);
         return jvm;
     }

@@ -13,6 +13,7 @@ import dev.ordeal.workloads.cli.run.RunCommand;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
@@ -206,11 +207,16 @@ final class RecordedRuns {
         long beganNanos = System.nanoTime();
         String command = command(arguments(plan.spec().seed()));
         Session session =
-                Session.begin(plan, results)
-                        .ofSearch()
-                        .repeatedBy(command)
-                        .choosingRate(Campaign.run(arguments(plan.spec().seed())).leavesRateOpen())
-                        .adapting(LiveClusters::requireFaults);
+                Session.begin(
+                        plan,
+                        results,
+                        SessionOptions.DEFAULT
+                                .ofSearch()
+                                .repeatedBy(command)
+                                .choosingRate(
+                                        Campaign.run(arguments(plan.spec().seed()))
+                                                .leavesRateOpen())
+                                .adapting(LiveClusters::requireFaults));
         JudgedRun judged = executor.record(session);
         if (judged.exitCode() == 0) {
             session.directory().deleteNodeData();

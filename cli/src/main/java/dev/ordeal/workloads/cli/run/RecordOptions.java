@@ -1,29 +1,13 @@
 package dev.ordeal.workloads.cli.run;
 
-import dev.ordeal.nemesis.cluster.OldVersionException;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Downloaded;
-import dev.ordeal.nemesis.system.InvalidSystemException;
-import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.workloads.cli.terminal.Interrupt;
-import dev.ordeal.workloads.cli.terminal.LiveLine;
-import dev.ordeal.workloads.cli.terminal.Output;
 import dev.ordeal.workloads.cli.terminal.PluginsOption;
-import dev.ordeal.workloads.cli.terminal.ProgressLine;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
 import dev.ordeal.workloads.cli.terminal.SystemLine;
-import dev.ordeal.workloads.cli.terminal.WrongArgument;
-import dev.ordeal.workloads.execute.Cancellation;
-import dev.ordeal.workloads.execute.Executor;
-import dev.ordeal.workloads.execute.Session;
-import dev.ordeal.workloads.execute.Session.Adaptation;
 import dev.ordeal.workloads.plan.RunSpec;
-import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
-import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.session.ExitCode;
-import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.Program;
 import java.io.IOException;
@@ -31,16 +15,12 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// What the commands `run` and `replay` have in common: they run a [Session], with progress lines and the verdict on the terminal.
+/// The options that the commands `run` and `replay` share, and the terminal on which their [runs][TerminalRun] print.
 final class RecordOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
@@ -71,12 +51,7 @@ final class RecordOptions {
     @Mixin private ResultsOption results;
     @Mixin PluginsOption plugins;
 
-    private UnaryOperator<Session> debugging = session -> session;
-
     private boolean hasAnnouncedSystem;
-
-    /// Whether runs may [choose their rate][Session#choosingRate].
-    boolean choosesRate;
 
     boolean json() {
         return json;
@@ -84,6 +59,10 @@ final class RecordOptions {
 
     boolean verbose() {
         return verbose;
+    }
+
+    boolean keepsNodeData() {
+        return keep;
     }
 
     /// Prints a violation, and what to do with it.
@@ -97,13 +76,18 @@ final class RecordOptions {
 
     /// Where everything but the verdict is printed.
     PrintWriter messages() {
-        return json ? command.commandLine().getErr() : out();
+        return json ? err() : out();
     }
 
     PrintWriter out() {
         return command.commandLine().getOut();
     }
 
+    PrintWriter err() {
+        return command.commandLine().getErr();
+    }
+
+    /// Returns the results directory, after making it private if the user asks for that.
     Path results() {
         Path folder = results.folder();
         if (isPrivate) {
@@ -115,102 +99,6 @@ final class RecordOptions {
             }
         }
         return folder;
-    }
-
-    /// @throws WrongArgument if the cluster cannot carry out the scenario
-    int carryOut(Scenario scenario, String repeat, Adaptation adaptation) {
-        return carryOut(scenario, repeat, adaptation, (directory, judged) -> Optional.empty());
-    }
-
-    /// @param note what else is to be said with the verdict of the finished run
-    int carryOut(
-            Scenario scenario,
-            String repeat,
-            Adaptation adaptation,
-            BiFunction<RunDirectory, JudgedRun, Optional<String>> note) {
-        Session session = begin(scenario, repeat);
-        String what = ": the run up to now is checked within about 10 s";
-        // A simulated run has no handler: it is short, and the same seed must give the same run.
-        boolean simulated = scenario.spec().cluster() == ClusterKind.SIM;
-        Cancellation interrupt = new Cancellation();
-        Interrupt handler =
-                simulated ? null : Interrupt.stopping(what, interrupt::cancel, messages());
-        try (handler) {
-            JudgedRun judged =
-                    carryOut(
-                            session.adapting(adaptation),
-                            scenario,
-                            repeat,
-                            Executor.of(scenario, interrupt));
-            JudgedRun noted =
-                    note.apply(session.directory(), judged).map(judged::withNote).orElse(judged);
-
-            if (json || judged.judgement().violated().isEmpty()) {
-                noted.print(out(), json);
-            } else {
-                printViolation(noted, session.directory());
-                if (Executor.of(scenario).isDeterministic() && scenario.strikes().size() > 1) {
-                    out().println(
-                                    "to find out which faults it needs: "
-                                            + Program.command(
-                                                    "shrink", session.directory().path()));
-                }
-                // Scripts take the verdict from the last line.
-                out().println(judged.lastLine());
-                out().flush();
-            }
-            return judged.exitCode();
-        } catch (RuntimeException e) {
-            if (e instanceof WrongArgument
-                    || Failure.unwrapped(e) instanceof InvalidSystemException) {
-                throw e; // Main reports a mistake of the user.
-            }
-            if (Failure.unwrapped(e) instanceof OldVersionException missing) {
-                throw missing;
-            }
-            // If nothing was started, the folder with the log is gone.
-            Path log = session.directory().toolLog();
-            String logged = "ordeal: " + Failure.inOneLine(e) + Failure.where(e, log);
-            boolean isLogged = Files.exists(log);
-            String text = isLogged ? logged : Failure.inOneLineWithDetails(e, List.of(repeat));
-            command.commandLine().getErr().println(text);
-            return ExitCode.FAILED.number();
-        }
-    }
-
-    /// Lets a debugger into the next run.
-    void debuggedAt(int port, long atNanos) {
-        debugging = session -> session.debuggedAt(port, atNanos);
-    }
-
-    Session begin(Scenario scenario, String repeat) {
-        Session session = debugging.apply(Session.begin(scenario, results()));
-        // logback-ordeal.xml reads this once, so the first of several runs has the log of all.
-        System.setProperty("ordeal.tool.log", session.directory().toolLog().toString());
-        return session.repeatedBy(repeat).choosingRate(choosesRate).withNotes(this::print);
-    }
-
-    JudgedRun carryOut(Session session, Scenario scenario, String repeat, Executor executor) {
-        PrintWriter messages = messages();
-        messages.println(repeat);
-        announceSystem(scenario.spec());
-        if (scenario.spec().cluster() != ClusterKind.DOCKER) {
-            Systems.named(scenario.spec().system()).ifPresent(this::announceDownload);
-        }
-        Session.Watcher watcher =
-                (time, runner) -> new LiveLine(time, runner, session::waitsFor, messages)::close;
-        JudgedRun judged;
-        try (ProgressLine line = new ProgressLine(messages)) {
-            String seed = "seed " + scenario.spec().seed() + " ";
-            judged =
-                    executor.record(
-                            session.withProgress(state -> line.printIfDue(seed + state))
-                                    .watchedBy(watcher));
-        }
-        if (!keep && judged.exitCode() == 0) {
-            session.directory().deleteNodeData();
-        }
-        return judged;
     }
 
     /// Names the tested system once, because a forgotten `--system` would otherwise look like a test of the user's own.
@@ -240,12 +128,5 @@ final class RecordOptions {
             messages().printf("%s is not in the cache: ", system.name());
             messages().printf("downloading %s (%s)%n", of.contents(), of.licence());
         }
-    }
-
-    private void print(String note) {
-        if (Output.isTerminal()) {
-            Output.eraseLine(messages());
-        }
-        messages().println(note);
     }
 }

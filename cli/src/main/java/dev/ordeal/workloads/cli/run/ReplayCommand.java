@@ -21,6 +21,7 @@ import dev.ordeal.workloads.cli.terminal.Clusters;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.RunPath;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.Disturbance;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -160,13 +161,16 @@ public final class ReplayCommand extends OrdealCommand {
         WrongArgument.when(
                 at != null && debug == null && exec == null,
                 "--at is for --debug 5005 or --exec NODE");
+        SessionOptions options = SessionOptions.DEFAULT.adapting(this::repeatable);
         if (debug != null) {
             WrongArgument.when(
                     kind != ClusterKind.JVM,
                     "--debug is for Java programs in simulation: add --cluster one-jvm"
                             + " (docs/reference/debugging.md has other programs)");
             WrongArgument.when(debug < 1 || debug > 65_535, "--debug must be a port, such as 5005");
-            record.debuggedAt(debug, at == null ? 0 : nanos(at));
+            options =
+                    options.debugging(
+                            new SessionOptions.DebuggerStop(debug, at == null ? 0 : nanos(at)));
         }
         Scenario scenario = record.rules.addTo(disk.applyTo(on(kind, recorded)));
         if (recorded.disk() == DiskKind.STRICT
@@ -187,17 +191,14 @@ public final class ReplayCommand extends OrdealCommand {
                             err())
                     .carryOut();
         }
-        return record.carryOut(
-                scenario,
-                repeat,
-                this::repeatable,
-                (replayed, judged) ->
-                        note(
-                                recorded,
-                                scenario,
-                                original.map(run -> new ReplayComparison(run, replayed))
-                                        .orElse(null),
-                                judged));
+        TerminalRun replay = new TerminalRun(record, scenario, repeat, options);
+        return replay.runAndPrintVerdict(judged ->
+                note(
+                        recorded,
+                        scenario,
+                        original.map(run -> new ReplayComparison(run, replay.directory()))
+                                .orElse(null),
+                        judged));
     }
 
     /// @param runs null if there is only a plan

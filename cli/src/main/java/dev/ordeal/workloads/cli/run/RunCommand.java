@@ -26,6 +26,7 @@ import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.ShardOption;
 import dev.ordeal.workloads.cli.terminal.SystemOptions;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.RunDefaults;
@@ -296,7 +297,6 @@ public final class RunCommand extends OrdealCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        record.choosesRate = leavesRateOpen();
         if (seeds != null) {
             return several(seeds);
         }
@@ -307,7 +307,8 @@ public final class RunCommand extends OrdealCommand {
         if (!upgrade.prepare(spec, record, out())) {
             return ExitCode.VALID.number();
         }
-        return record.carryOut(scenario(spec), repeat(spec), RunCommand::requireFaults);
+        return new TerminalRun(record, scenario(spec), repeat(spec), sessionOptions())
+                .runAndPrintVerdict();
     }
 
     private int several(Seeds range) throws InterruptedException {
@@ -328,7 +329,9 @@ public final class RunCommand extends OrdealCommand {
                         record,
                         this,
                         keepGoing,
-                        shard.isGiven() ? LiveClusters::requireFaults : RunCommand::requireFaults);
+                        shard.isGiven()
+                                ? sessionOptions().adapting(LiveClusters::requireFaults)
+                                : sessionOptions());
         Campaign machines = master.isGiven() ? master.machines() : null;
         SeveralResults results = runs.carryOut(ofShard, machines, first.cluster());
         if (record.json()) {
@@ -372,6 +375,12 @@ public final class RunCommand extends OrdealCommand {
         }
         scenario = Goals.requesting(faults, scenario);
         return disk.applyTo(scenario.withDisk(DiskKind.drawn(spec.seed())));
+    }
+
+    private SessionOptions sessionOptions() {
+        return SessionOptions.DEFAULT
+                .choosingRate(leavesRateOpen())
+                .adapting(RunCommand::requireFaults);
     }
 
     public boolean leavesRateOpen() {

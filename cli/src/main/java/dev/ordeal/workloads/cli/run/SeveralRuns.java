@@ -14,7 +14,7 @@ import dev.ordeal.workloads.cli.run.SeveralResults.Rest;
 import dev.ordeal.workloads.cli.terminal.Interrupt;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
-import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.RunException;
@@ -39,7 +39,7 @@ final class SeveralRuns implements Search.Listener<Run> {
     private final RecordOptions how;
     private final RunCommand command;
     private final boolean keepGoing;
-    private final Session.Adaptation requireFaults;
+    private final SessionOptions options;
     private final PrintWriter messages;
 
     private final List<Run> runs = new ArrayList<>();
@@ -50,13 +50,9 @@ final class SeveralRuns implements Search.Listener<Run> {
     private volatile boolean interrupted;
     private final Cancellation cancellation = new Cancellation();
 
-    /// @param requireFaults refuses a run whose faults its cluster cannot inject
-    SeveralRuns(
-            RecordOptions how,
-            RunCommand command,
-            boolean keepGoing,
-            Session.Adaptation requireFaults) {
-        this.requireFaults = requireFaults;
+    /// @param options those of each run; their adaptation refuses a run whose faults its cluster cannot inject
+    SeveralRuns(RecordOptions how, RunCommand command, boolean keepGoing, SessionOptions options) {
+        this.options = options.ofSearch().unlisted();
         this.how = how;
         this.command = command;
         this.keepGoing = keepGoing;
@@ -161,16 +157,16 @@ final class SeveralRuns implements Search.Listener<Run> {
     /// @throws RuntimeException if nothing was started; then there is no record
     private Run run(Scenario scenario, Executor executor) {
         String repeat = command.repeat(scenario.spec());
-        Session session = how.begin(scenario, repeat).ofSearch().unlisted().adapting(requireFaults);
-        String name = session.directory().path().getFileName().toString();
+        TerminalRun run = new TerminalRun(how, scenario, repeat, options);
+        String name = run.directory().path().getFileName().toString();
         try {
-            how.carryOut(session, scenario, repeat, executor);
-            return new Run(name, RunSummary.read(session.directory()));
+            run.run(executor);
+            return new Run(name, RunSummary.read(run.directory()));
         } catch (RuntimeException e) {
-            if (!Files.exists(session.directory().path())) {
+            if (!Files.exists(run.directory().path())) {
                 throw e;
             }
-            return new Run(name, RunSummary.read(session.directory()).failed(Failure.inOneLine(e)));
+            return new Run(name, RunSummary.read(run.directory()).failed(Failure.inOneLine(e)));
         }
     }
 

@@ -9,6 +9,7 @@ import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.execute.SimulatedExecutor;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.workload.KeyLifetime;
@@ -118,7 +119,10 @@ final class HourBench implements Callable<Integer> {
         try {
             double before = cpuSeconds();
             Scenario plan = MemoryStore.scenario(workload, length, 1).retiringKeysIfLong();
-            Verdict verdict = executor.record(Session.begin(plan, results)).judgement().verdict();
+            Verdict verdict =
+                    executor.record(Session.begin(plan, results, SessionOptions.DEFAULT))
+                            .judgement()
+                            .verdict();
             return new Cost(verdict, cpuSeconds() - before, Folders.size(results) / 1e6);
         } finally {
             Folders.delete(results);

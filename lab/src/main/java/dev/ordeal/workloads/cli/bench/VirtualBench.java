@@ -8,6 +8,7 @@ import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.ProcessorTime;
@@ -78,10 +79,14 @@ final class VirtualBench implements Callable<Integer> {
             LongConsumer recorded =
                     seed -> {
                         Session session =
-                                Session.begin(run.scenario(spec.withSeed(seed)), results)
-                                        .ofSearch()
-                                        .unlisted();
-                        executor.record(session.adapting(LiveClusters::requireFaults));
+                                Session.begin(
+                                        run.scenario(spec.withSeed(seed)),
+                                        results,
+                                        SessionOptions.DEFAULT
+                                                .ofSearch()
+                                                .unlisted()
+                                                .adapting(LiveClusters::requireFaults));
+                        executor.record(session);
                         session.directory().delete();
                     };
             Table table = new Table("what", "runs", "s of CPU each", "tested programs");

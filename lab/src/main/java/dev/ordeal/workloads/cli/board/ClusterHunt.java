@@ -8,6 +8,7 @@ import dev.ordeal.workloads.board.Recipe;
 import dev.ordeal.workloads.board.Row;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Search;
@@ -66,9 +67,12 @@ record ClusterHunt(ClusterKind kind, Path results, List<String> ignored) impleme
 
     /// Makes one run, and returns the findings with a violation.
     private List<Finding> run(Scenario scenario, Executor executor) {
-        Session session = Session.begin(scenario.ignoring(ignored), results);
-        List<Finding> violated =
-                executor.record(session.adapting(ClusterHunt::possible)).judgement().violated();
+        Session session =
+                Session.begin(
+                        scenario.ignoring(ignored),
+                        results,
+                        SessionOptions.DEFAULT.adapting(ClusterHunt::possible));
+        List<Finding> violated = executor.record(session).judgement().violated();
         if (violated.isEmpty()) {
             session.directory().delete();
         }

@@ -4,6 +4,7 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
@@ -141,7 +142,12 @@ final class SeedReport {
         String title = "sim-" + draw.spec().title();
         try {
             Scenario plan = draw.scenario().ignoring(work.ignored());
-            Session session = Session.begin(plan, records, title).repeatedBy(repeat).ofSearch();
+            Session session =
+                    Session.begin(
+                            plan,
+                            records,
+                            title,
+                            SessionOptions.DEFAULT.repeatedBy(repeat).ofSearch());
             judged = Executor.of(plan).record(session);
         } catch (RecordException | UncheckedIOException e) {
             return "not recorded in " + records + ": " + Failure.inOneLine(e);

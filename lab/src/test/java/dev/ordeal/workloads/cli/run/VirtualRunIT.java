@@ -9,6 +9,7 @@ import dev.ordeal.workloads.cli.Main;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.JudgedRun;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -137,12 +139,15 @@ final class VirtualRunIT {
                 .doesNotContain("not yet repeated");
         Scenario scenario =
                 PlanJson.read(Files.readString(folder.resolve("results/latest/plan.json")));
-        Session session = Session.begin(scenario, folder.resolve("results"), "stopped");
-
         Cancellation interrupt = new Cancellation();
-        JudgedRun judged =
-                Executor.of(scenario, interrupt)
-                        .record(session.withNotes(found -> interrupt.cancel()));
+        Session session =
+                Session.begin(
+                        scenario,
+                        folder.resolve("results"),
+                        "stopped",
+                        SessionOptions.DEFAULT.withNotes(found -> interrupt.cancel()));
+
+        JudgedRun judged = Executor.of(scenario, interrupt).record(session);
 
         assertThat(judged.exitCode()).isEqualTo(1);
         assertThat(judged.text()).contains("panic: at once", "not yet repeated");
@@ -158,24 +163,23 @@ final class VirtualRunIT {
         Scenario scenario =
                 PlanJson.read(Files.readString(folder.resolve("results/latest/plan.json")));
         beforeServer("import time\nwhile True: print('warming up', flush=True); time.sleep(0.001)");
+        CompletableFuture<Path> log = new CompletableFuture<>();
+        List<String> lines = new CopyOnWriteArrayList<>();
+        Cancellation interrupt = new Cancellation();
         Session session =
                 Session.begin(
                         scenario.withRules(scenario.rules().withStartTimeout(Duration.ofDays(1))),
                         folder.resolve("results"),
-                        "slow");
-        Path log = session.directory().node("n1").resolve("node.log");
-        List<String> lines = new CopyOnWriteArrayList<>();
+                        "slow",
+                        SessionOptions.DEFAULT.withProgress(line -> {
+                            if (line.contains("waiting") && log.join().toFile().length() > 0) {
+                                lines.add(line);
+                                interrupt.cancel();
+                            }
+                        }));
+        log.complete(session.directory().node("n1").resolve("node.log"));
 
-        Cancellation interrupt = new Cancellation();
-        var unused =
-                Executor.of(scenario, interrupt)
-                        .record(
-                                session.withProgress(line -> {
-                                    if (line.contains("waiting") && log.toFile().length() > 0) {
-                                        lines.add(line);
-                                        interrupt.cancel();
-                                    }
-                                }));
+        var unused = Executor.of(scenario, interrupt).record(session);
 
         assertThat(lines.getFirst()).matches("at [0-9.]+ s: waiting for n1 to serve .*");
     }

@@ -8,6 +8,7 @@ import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.search.application.Measurements;
@@ -428,7 +429,8 @@ public final class Exploration {
     /// A try leaves no logs. A recorded run of it fails in the same way, and keeps the logs that its message names.
     private void failWithLogs(Observation firstTry) {
         Scenario plan = plans.plan(0);
-        Executor.of(plan, interrupt).record(Session.begin(plan, results).ofSearch());
+        Executor.of(plan, interrupt)
+                .record(Session.begin(plan, results, SessionOptions.DEFAULT.ofSearch()));
         throw new ClusterException(firstTry.sentence());
     }
 

@@ -147,8 +147,8 @@ final class SearchTriage {
                 throws InterruptedException {
             SerialLesson lesson;
             SearchSummary.Doubt doubt = null;
-            try (SharedRecord record = new SharedRecord(plan, folder)) {
-                Outcome outcome = record.run(interrupt, listener::confirming);
+            try (SharedRecord record = new SharedRecord(plan, folder, listener::confirming)) {
+                Outcome outcome = record.run(interrupt);
                 lesson = SerialLesson.of(plan, outcome);
                 page.countChecks(outcome);
                 List<BugId> others = new ArrayList<>();
