@@ -21,6 +21,8 @@ import dev.ordeal.systems.raft.sim.SimulatedRaft;
 import dev.ordeal.workloads.board.OurService;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.workload.Workload;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +32,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -79,6 +82,37 @@ final class PlanJsonTest {
                             course -> strikes.add(strike.resolved(strike.atNanos() + 1, course)));
         }
         return scenario.withStrikes(strikes);
+    }
+
+    @Test
+    void longPlanStaysPackedWhenItIsStoredReadAndShortened(@TempDir Path directory)
+            throws IOException {
+        Scenario drawn = scenario(new SplittableRandom(1));
+        RunSpec spec =
+                drawn.spec()
+                        .withTime(Duration.ofSeconds(20))
+                        .withClientPace(3_000, drawn.spec().timeout());
+        Scenario scenario = Scenario.of(spec, drawn.conditions());
+        Path file = directory.resolve("plan.json");
+
+        PlanJson.write(scenario, file);
+        Scenario read = PlanJson.read(PlanJson.parse(file));
+
+        assertThat(read.equals(scenario)).isTrue();
+        assertThat(read.plan().arrivals()).isInstanceOf(ArrivalList.class);
+        assertThat(read.until(19_000_000_000L).withClients(2).plan().arrivals())
+                .isInstanceOf(ArrivalList.class);
+    }
+
+    @Test
+    void wrongArrivalIsNamedUnlessThePlanHasAnUnknownVersion() {
+        String text =
+                PlanJson.write(scenario(new SplittableRandom(1)))
+                        .replaceFirst("\"slot\": (\\d+)", "\"slot\": \"$1\"");
+        String ofLaterRelease = text.replaceFirst("\"version\": \\d+", "\"version\": 99");
+
+        assertThatThrownBy(() -> PlanJson.read(text)).hasMessageStartingWith("arrivals[0].slot: ");
+        assertThatThrownBy(() -> PlanJson.read(ofLaterRelease)).hasMessageContaining("version 99");
     }
 
     @Test

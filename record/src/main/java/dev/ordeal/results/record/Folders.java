@@ -134,10 +134,20 @@ public final class Folders {
 
     /// Replaces a file at once: readers find the old content or the new one, also while several processes write.
     public static void replaceFile(Path file, String content) throws IOException {
+        replaceFile(file, fresh -> Files.writeString(fresh, content));
+    }
+
+    /// Writes the content of a file.
+    public interface Content {
+        void writeTo(Path file) throws IOException;
+    }
+
+    /// Replaces a file at once, with content that is too large for a string.
+    public static void replaceFile(Path file, Content content) throws IOException {
         String writer = ProcessHandle.current().pid() + "." + Thread.currentThread().threadId();
         Path fresh = file.resolveSibling("." + file.getFileName() + "." + writer);
         try {
-            Files.writeString(fresh, content);
+            content.writeTo(fresh);
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(fresh);

@@ -64,7 +64,7 @@ public final class RegressionFile {
                     parent(description.get()).toRealPath().resolve(description.get().getFileName());
             json.withObjectProperty("spec").put("system", directory.relativize(target).toString());
         }
-        Files.writeString(file, PlanJson.write(json));
+        PlanJson.write(json, file);
     }
 
     /// Reads a regression file, or any plan.
@@ -83,7 +83,7 @@ public final class RegressionFile {
                     "there is no plan " + file + ": name a run directory or a plan.json");
         }
         try {
-            ObjectNode json = PlanJson.parse(Files.readString(file));
+            ObjectNode json = PlanJson.parse(file);
             return read(json, system.apply(systemOf(json, parent(file.toRealPath()))));
         } catch (CharacterCodingException e) {
             throw new RecordException(file + ": this is not a plan: it is not text in UTF-8", e);

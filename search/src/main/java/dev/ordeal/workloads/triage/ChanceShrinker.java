@@ -161,8 +161,7 @@ public final class ChanceShrinker {
         Set<String> kept = Set.copyOf(keys);
         return scenario.withArrivals(
                 scenario.plan().arrivals().stream()
-                        .filter(arrival -> kept.contains(key(arrival.operation())))
-                        .toList());
+                        .filter(arrival -> kept.contains(key(arrival.operation()))));
     }
 
     private static String key(Operation operation) {

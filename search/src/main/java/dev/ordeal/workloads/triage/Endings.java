@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The last few strikes of a plan, moved to its beginning. Most violations need only those, but a run without the earlier ones has another
 /// leader and other times. So each ending comes with several seeds, which is cheap because it is short.
@@ -81,16 +82,10 @@ final class Endings {
 
     /// The plan from this time on, with only these strikes.
     static Scenario from(long cut, Scenario plan, List<Strike> last) {
-        List<Arrival> arrivals =
+        Stream<Arrival> arrivals =
                 plan.plan().arrivals().stream()
                         .filter(it -> it.atNanos() >= cut)
-                        .map(it ->
-                                new Arrival(
-                                        it.atNanos() - cut,
-                                        it.slot(),
-                                        it.operation(),
-                                        it.retries()))
-                        .toList();
+                        .map(it -> it.at(it.atNanos() - cut));
         List<Strike> strikes = last.stream().map(it -> it.beginningAt(it.atNanos() - cut)).toList();
         return withRoundsFrom(cut, plan)
                 .withArrivals(arrivals)

@@ -66,8 +66,7 @@ final class Excerpts {
         Scenario part =
                 plan.withArrivals(
                                 plan.plan().arrivals().stream()
-                                        .filter(arrival -> arrival.atNanos() >= beginNanos)
-                                        .toList())
+                                        .filter(arrival -> arrival.atNanos() >= beginNanos))
                         .until(endNanos);
         return Endings.from(Math.max(0, beginNanos - BurstPlan.WARM_UP_NANOS), part, kept);
     }

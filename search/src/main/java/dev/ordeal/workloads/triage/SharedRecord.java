@@ -107,7 +107,7 @@ public final class SharedRecord implements AutoCloseable {
     }
 
     private Confirmed judge(RunDirectory copy, Scenario labelled, BugId bug) throws IOException {
-        Folders.write(copy.plan(), PlanJson.write(labelled));
+        PlanJson.write(labelled, copy.plan());
         try (BufferedReader lines = Files.newBufferedReader(session.directory().history());
                 Writer out = Files.newBufferedWriter(copy.history())) {
             for (String line; (line = lines.readLine()) != null; ) {

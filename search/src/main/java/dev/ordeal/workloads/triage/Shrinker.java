@@ -73,6 +73,11 @@ final class Shrinker {
     /// Late messages are left out in this many groups at most.
     private static final int MAX_GROUPS_OF_MESSAGES = 16;
 
+    /// A load with more operations is shrunk in [#PARTS_OF_LONG_LOAD] periods, because each candidate would copy all of them.
+    private static final int MAX_SINGLE_OPERATIONS = 50_000;
+
+    private static final int PARTS_OF_LONG_LOAD = 64;
+
     private final Candidates candidates;
     private final Conditions calm;
     private final BugId bug;
@@ -370,8 +375,8 @@ final class Shrinker {
                     Set<Arrival> repeated = new HashSet<>(left);
                     return scenario.withArrivals(
                             scenario.plan().arrivals().stream()
-                                    .map(it -> repeated.contains(it) ? it : it.repeated(List.of()))
-                                    .toList());
+                                    .map(it ->
+                                            repeated.contains(it) ? it : it.repeated(List.of())));
                 });
     }
 
@@ -495,21 +500,28 @@ final class Shrinker {
                 .mapToObj(more -> scenario.withSeed(scenario.spec().seed() + more));
     }
 
-    /// Leaves out whole keys and clients first, then single operations.
+    /// Leaves out whole keys and clients first, then single operations, or periods of time if the operations are too many.
     private void operations() {
         leaveOutWhole(arrival -> String.valueOf(arrival.operation().key()));
         leaveOutWhole(Arrival::slot);
-        leaveOut(best.plan().arrivals(), Scenario::withArrivals);
+        int count = best.plan().arrivals().size();
+        if (count <= MAX_SINGLE_OPERATIONS) {
+            leaveOut(best.plan().arrivals(), Scenario::withArrivals);
+        } else {
+            long partNanos = 1 + best.plan().arrivals().getLast().atNanos() / PARTS_OF_LONG_LOAD;
+            leaveOutWhole(arrival -> arrival.atNanos() / partNanos);
+        }
     }
 
     private void leaveOutWhole(Function<Arrival, Object> group) {
         leaveOut(
                 best.plan().arrivals().stream().map(group).distinct().toList(),
-                (scenario, groups) ->
-                        scenario.withArrivals(
-                                scenario.plan().arrivals().stream()
-                                        .filter(it -> groups.contains(group.apply(it)))
-                                        .toList()));
+                (scenario, groups) -> {
+                    Set<Object> kept = Set.copyOf(groups);
+                    return scenario.withArrivals(
+                            scenario.plan().arrivals().stream()
+                                    .filter(it -> kept.contains(group.apply(it))));
+                });
     }
 
     private void readsAndDemands() {

@@ -154,7 +154,7 @@ public final class Session {
         scenario = options.setup().adaptation().adapt(scenario, cluster);
         hasStoredPlan = true;
         writeFacts(originNanos);
-        Folders.write(directory.plan(), PlanJson.write(scenario));
+        PlanJson.write(scenario, directory.plan());
         UserChecks.write(directory, scenario);
         RunOrigin.write(directory.path(), scenario.spec());
         scenario.spec()
@@ -165,7 +165,7 @@ public final class Session {
     /// Replaces the plan of the record.
     void replan(Scenario other) {
         scenario = other;
-        Folders.write(directory.plan(), PlanJson.write(scenario));
+        PlanJson.write(scenario, directory.plan());
     }
 
     /// Stores the plan, creates a [Runner] that writes the history of this record, and lets `driver` run it. Afterwards it stores the

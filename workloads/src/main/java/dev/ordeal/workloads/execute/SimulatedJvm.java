@@ -261,7 +261,7 @@ final class SimulatedJvm implements AutoCloseable {
                 }
             }
             Files.createDirectories(run);
-            Files.writeString(run.resolve(InsideRun.PLAN), PlanJson.write(scenario.fromAnywhere()));
+            PlanJson.write(scenario.fromAnywhere(), run.resolve(InsideRun.PLAN));
             DescriptionFiles.writeSnapshot(run.resolve(InsideRun.DESCRIPTION));
             String file = steps == null ? "" : steps.toAbsolutePath().toString();
             long at = debugging == null ? -1 : debugging.atNanos();

@@ -10,12 +10,8 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter.NopIndenter;
-import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
@@ -24,7 +20,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
@@ -55,10 +50,15 @@ import dev.ordeal.nemesis.simulated.Tuning;
 import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.workload.Workload;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -66,7 +66,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Writes and reads `plan.json`, the text form of a scenario. Each setting, strike and operation has its own line.
+/// Writes and reads `plan.json`, the text form of a scenario. This class maps the scenario to JSON, and [PlanText] lays out the file.
 ///
 /// The names of record components are the names of the fields, so a new component or kind of fault needs no change here. Increase
 /// [#VERSION] if an older Ordeal would misread the new form. [OldPlans] converts the plans of older versions.
@@ -106,19 +106,6 @@ public final class PlanJson {
                     .addMixIn(Workload.class, NamedWorkload.class)
                     .addModule(words())
                     .build();
-
-    /// Everything in one line, with a space behind each comma and colon.
-    private static final ObjectWriter LINE =
-            JSON.writer(
-                    new DefaultPrettyPrinter(
-                                    Separators.createDefaultInstance()
-                                            .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
-                                            .withObjectEntrySpacing(Separators.Spacing.AFTER)
-                                            .withArrayValueSpacing(Separators.Spacing.AFTER)
-                                            .withObjectEmptySeparator("")
-                                            .withArrayEmptySeparator(""))
-                            .withObjectIndenter(NopIndenter.instance)
-                            .withArrayIndenter(NopIndenter.instance));
 
     private PlanJson() {}
 
@@ -335,20 +322,32 @@ public final class PlanJson {
         return found.orElseThrow(() -> new IllegalArgumentException(problem));
     }
 
+    /// Returns the text of a plan. Prefer [#write(Scenario, Path)] for one that may be long.
     public static String write(Scenario scenario) {
-        return write(toTree(scenario));
+        StringWriter text = new StringWriter();
+        try {
+            PlanText.write(toTree(scenario), text);
+        } catch (IOException e) {
+            throw new IllegalStateException("this plan cannot be written", e);
+        }
+        return text.toString();
     }
 
-    /// Formats a plan, or a file that extends one.
-    public static String write(ObjectNode plan) {
+    /// Writes a plan to a file, without holding its text in memory.
+    public static void write(Scenario scenario, Path file) {
         try {
-            return lines(plan);
-        } catch (JacksonException e) {
-            throw new IllegalStateException("this plan cannot be written", e);
+            write(toTree(scenario), file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    /// A tree for [#write(ObjectNode)]. Its arrivals are embedded objects, which become JSON only there.
+    /// Writes the [tree][#toTree] of a plan, to which another kind of file may have added fields.
+    public static void write(ObjectNode plan, Path file) throws IOException {
+        PlanText.write(plan, Files.newBufferedWriter(file));
+    }
+
+    /// Converts a plan to a tree for [#write(ObjectNode, Path)]. Its arrivals are an embedded object, which becomes JSON only there.
     public static ObjectNode toTree(Scenario scenario) {
         RunPlan plan = scenario.plan();
         Optional<GeneratedDemands.Generator> generator =
@@ -370,8 +369,7 @@ public final class PlanJson {
                         generator.orElse(null),
                         plan.finalReads());
         ObjectNode tree = JSON.valueToTree(file);
-        // As trees, the operations of an hour would take most of a gigabyte.
-        plan.arrivals().forEach(tree.withArrayProperty("arrivals")::addPOJO);
+        PlanText.embedArrivals(tree, plan.arrivals());
         tree.set("spec", OptionsJson.written(scenario.spec()));
         if (!scenario.spec().cluster().hasDiskKinds()) {
             tree.remove("disk");
@@ -393,12 +391,13 @@ public final class PlanJson {
     public static Scenario read(ObjectNode json) {
         OldPlans.convert(json);
         try {
+            Optional<List<Arrival>> arrivals = PlanText.takeArrivals(json);
             PlanFile it = JSON.treeToValue(completed(json), PlanFile.class);
             Tuning tuning = SimulatedSystems.tuning(it.spec.system());
             Conditions conditions = ConditionsJson.read(it.conditions, tuning.getClass());
             RunPlan plan =
                     new RunPlan(
-                            it.arrivals,
+                            arrivals.orElse(it.arrivals),
                             it.strikes,
                             demands(it),
                             it.finalReads,
@@ -440,7 +439,6 @@ public final class PlanJson {
     /// Adds what a plan leaves out: empty lists, and the fields that have their default value.
     private static JsonNode completed(ObjectNode plan) {
         plan.putIfAbsent("disk", TextNode.valueOf(DiskKind.LENIENT.toString()));
-        complete(plan.path("arrivals"), "retries", JSON.createArrayNode());
         complete(plan.path("strikes"), "moment", NullNode.instance);
         complete(plan.path("strikes"), "trigger", NullNode.instance);
         complete(plan.path("strikes"), "primary", NullNode.instance);
@@ -493,11 +491,28 @@ public final class PlanJson {
         }
     }
 
-    /// The tree of a plan in a version that this class reads. The fields may have another meaning in another version.
+    /// Parses the text of a plan into a tree for [#read(ObjectNode)].
+    ///
+    /// @throws IllegalArgumentException if it is not a plan, or has a version that this class does not read
     public static ObjectNode parse(String text) {
-        JsonNode plan;
         try {
-            plan = JSON.readTree(text.startsWith("\uFEFF") ? text.substring(1) : text);
+            return parse(new BufferedReader(new StringReader(text)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Parses a file as [#parse(String)] does, without holding its text in memory.
+    public static ObjectNode parse(Path file) throws IOException {
+        try (BufferedReader text = Files.newBufferedReader(file)) {
+            return parse(text);
+        }
+    }
+
+    private static ObjectNode parse(BufferedReader text) throws IOException {
+        ObjectNode plan;
+        try {
+            plan = PlanText.read(text);
         } catch (JacksonException e) {
             throw new IllegalArgumentException("this is not a plan: " + problem(e), e);
         }
@@ -511,7 +526,7 @@ public final class PlanJson {
                     "this plan has version %s, but this Ordeal reads only versions %s to %s"
                             .formatted(version, OldPlans.MIN_VERSION, VERSION));
         }
-        return (ObjectNode) plan;
+        return plan;
     }
 
     /// Describes an error in one line, with its place in the file.
@@ -528,29 +543,6 @@ public final class PlanJson {
                                 .replaceFirst(
                                         "^Missing creator property ('.*?').*", "$1 is missing");
         return where + why.lines().findFirst().orElse("");
-    }
-
-    /// Writes one line for each setting, strike and operation.
-    private static String lines(ObjectNode plan) throws JsonProcessingException {
-        StringBuilder text = new StringBuilder("{\n  \"version\": " + plan.remove("version"));
-        for (Map.Entry<String, JsonNode> field : plan.properties()) {
-            JsonNode all = field.getValue();
-            if (all.isValueNode()) {
-                text.append(",\n  \"").append(field.getKey()).append("\": ").append(all);
-                continue;
-            }
-            List<String> lines = new ArrayList<>();
-            for (JsonNode each : all.isArray() ? all : List.<JsonNode>of()) {
-                lines.add("\n    " + LINE.writeValueAsString(each));
-            }
-            for (Map.Entry<String, JsonNode> setting : all.properties()) {
-                String value = LINE.writeValueAsString(setting.getValue());
-                lines.add("\n    \"" + setting.getKey() + "\": " + value);
-            }
-            text.append(",\n  \"").append(field.getKey()).append(all.isArray() ? "\": [" : "\": {");
-            text.append(String.join(",", lines)).append(all.isArray() ? "\n  ]" : "\n  }");
-        }
-        return text + "\n}\n";
     }
 
     /// `strikes[3].fault: `.

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 
 /// The planned operations and faults of a run, drawn from its seed. The same specification gives the same plan on every machine.
 ///
+/// @param arrivals the operations of the load, by time; a long list is [packed][ArrivalList]
 /// @param strikes the faults, by time; the affected nodes are chosen when the strike begins
 /// @param demands operations that test whether the cluster works, before the load and after healing; clients try them one after
 /// the other until the cluster has answered a change and a read
@@ -52,7 +53,7 @@ public record RunPlan(
     private static final int CHANGES_READ_BACK = 10;
 
     public RunPlan {
-        arrivals = List.copyOf(arrivals);
+        arrivals = ArrivalList.copyOf(arrivals);
         strikes = List.copyOf(strikes);
         demands = demands instanceof GeneratedDemands ? demands : List.copyOf(demands);
         finalReads = List.copyOf(finalReads);
@@ -182,11 +183,17 @@ public record RunPlan(
 
     /// Adds the planned repetitions. They have random numbers of their own, so that the rest of the plan does not depend on them.
     private static List<Arrival> retried(RunSpec spec, LoadVariant load, List<Arrival> arrivals) {
+        if (load.retried() == 0) {
+            return arrivals;
+        }
         RandomGenerator random = random(spec, RETRIES);
         int nodes = spec.nodes();
-        return arrivals.stream()
-                .map(it -> it.operation().reads() ? it : it.repeated(load.retries(random, nodes)))
-                .toList();
+        return ArrivalList.of(
+                arrivals.stream()
+                        .map(it ->
+                                it.operation().reads()
+                                        ? it
+                                        : it.repeated(load.retries(random, nodes))));
     }
 
     /// Reads the keys of the first demands, then those of the load, each once. The keys of demands belong to them because an
@@ -242,11 +249,12 @@ public record RunPlan(
                         random.split(),
                         random.split());
         List<Arrival> all =
-                Stream.concat(
+                ArrivalList.of(
+                        Stream.concat(
                                 arrivals.stream(),
                                 added.stream()
-                                        .map(arrival -> arrival.at(fromNanos + arrival.atNanos())))
-                        .toList();
+                                        .map(arrival ->
+                                                arrival.at(fromNanos + arrival.atNanos()))));
         return new RunPlan(
                 all,
                 Stream.concat(strikes.stream(), moreStrikes.stream()).toList(),
@@ -316,12 +324,12 @@ public record RunPlan(
             RandomGenerator operations) {
         Set<String> lacking = spec.lacking();
         int clientNodes = spec.services().clientNodes().size();
-        List<Arrival> arrivals = new ArrayList<>();
+        ArrivalList.Builder arrivals = new ArrivalList.Builder();
         double at = 0;
         while (true) {
             at += -StrictMath.log(1 - times.nextDouble()) / spec.rate() * 1e9;
             if (at >= spec.time().toNanos()) {
-                return arrivals;
+                return arrivals.build();
             }
             String key = keys.get(operations.nextInt(keys.size()));
             int slot = operations.nextInt(spec.clients());

@@ -82,15 +82,7 @@ public record Scenario(
                                 .formatted(delivery));
             }
         }
-        long latest = 0;
-        for (Arrival arrival : plan.arrivals()) {
-            if (arrival.atNanos() < latest) {
-                throw new IllegalArgumentException(
-                        "an operation at %s ns follows one at %s ns: operations must be in the order of their times"
-                                .formatted(arrival.atNanos(), latest));
-            }
-            latest = arrival.atNanos();
-        }
+        ArrivalList.requireOrdered(plan.arrivals());
         if (plan.demands().isEmpty()) {
             throw new IllegalArgumentException(
                     "there are no demands: without them, nothing tests the healed cluster");
@@ -355,6 +347,11 @@ public record Scenario(
         return with(plan.with(arrivals));
     }
 
+    /// The same scenario with these arrivals. Unlike a list of them, the stream of a long plan never has to be in memory as objects.
+    public Scenario withArrivals(Stream<Arrival> arrivals) {
+        return withArrivals(ArrivalList.of(arrivals));
+    }
+
     public Scenario withDemands(List<Operation> demands) {
         return with(
                 new RunPlan(
@@ -375,7 +372,7 @@ public record Scenario(
     /// out.
     public Scenario until(long nanos) {
         List<Arrival> arrivals =
-                plan.arrivals().stream().filter(it -> it.atNanos() < nanos).toList();
+                ArrivalList.of(plan.arrivals().stream().takeWhile(it -> it.atNanos() < nanos));
         List<Strike> strikes = plan.strikes().stream().filter(it -> it.atNanos() < nanos).toList();
         RunPlan shorter =
                 new RunPlan(arrivals, strikes, plan.demands(), plan.finalReads(), plan.episodes());
@@ -405,7 +402,8 @@ public record Scenario(
 
     private RunPlan slots(IntUnaryOperator other) {
         return plan.with(
-                plan.arrivals().stream().map(it -> it.by(other.applyAsInt(it.slot()))).toList());
+                ArrivalList.of(
+                        plan.arrivals().stream().map(it -> it.by(other.applyAsInt(it.slot())))));
     }
 
     public Scenario with(RunSpec other, RunPlan otherPlan) {

@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.plan;
 
 import dev.ordeal.checker.api.Internal;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Picks a share of the planned operations, evenly and without chance.
@@ -13,12 +12,11 @@ public final class Thinning {
     public static Scenario toRate(Scenario scenario, double rate) {
         RunSpec spec = scenario.spec();
         Thinning thinning = new Thinning();
-        List<Arrival> kept = new ArrayList<>();
-        for (Arrival arrival : scenario.plan().arrivals()) {
-            if (thinning.keepsNext(rate / spec.rate())) {
-                kept.add(arrival);
-            }
-        }
+        double share = rate / spec.rate();
+        List<Arrival> kept =
+                ArrivalList.of(
+                        scenario.plan().arrivals().stream()
+                                .filter(arrival -> thinning.keepsNext(share)));
         return scenario.with(
                 spec.withClientPace(rate, spec.timeout()),
                 scenario.plan().with(kept).requesting(scenario.plan().requests()));

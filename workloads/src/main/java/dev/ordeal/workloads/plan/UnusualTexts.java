@@ -1,15 +1,12 @@
 package dev.ordeal.workloads.plan;
 
 import dev.ordeal.nemesis.client.Operation;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// The keys and values of a plan that a plain load does not have. The shrinker replaces those that do not matter.
 public final class UnusualTexts {
@@ -18,15 +15,15 @@ public final class UnusualTexts {
     private UnusualTexts() {}
 
     public static List<String> in(RunPlan plan) {
-        Set<String> texts = new LinkedHashSet<>();
-        for (Operation operation : operations(plan)) {
-            for (Object text : Arrays.asList(operation.key(), operation.argument())) {
-                if (text instanceof String it && !isPlain(it)) {
-                    texts.add(it);
-                }
-            }
-        }
-        return List.copyOf(texts);
+        return operations(plan)
+                .flatMap(operation -> Stream.of(operation.key(), operation.argument()))
+                .<String>mapMulti((value, unusual) -> {
+                    if (value instanceof String text && !isPlain(text)) {
+                        unusual.accept(text);
+                    }
+                })
+                .distinct()
+                .toList();
     }
 
     /// Whether the text is short and has only visible characters of ASCII.
@@ -45,7 +42,8 @@ public final class UnusualTexts {
         UnaryOperator<Operation> replace = operation -> replaced(operation, plain);
         List<Operation> demands = plan.demands().stream().map(replace).toList();
         return new RunPlan(
-                plan.arrivals().stream().map(it -> it.with(replace.apply(it.operation()))).toList(),
+                ArrivalList.of(
+                        plan.arrivals().stream().map(it -> it.with(replace.apply(it.operation())))),
                 plan.strikes(),
                 demands.equals(plan.demands()) ? plan.demands() : demands,
                 plan.finalReads().stream().map(replace).toList(),
@@ -61,11 +59,9 @@ public final class UnusualTexts {
                 argument instanceof String text ? plain.getOrDefault(text, text) : argument);
     }
 
-    private static List<Operation> operations(RunPlan plan) {
-        List<Operation> operations = new ArrayList<>();
-        plan.arrivals().forEach(arrival -> operations.add(arrival.operation()));
-        operations.addAll(plan.demands());
-        operations.addAll(plan.finalReads());
-        return operations;
+    private static Stream<Operation> operations(RunPlan plan) {
+        return Stream.concat(
+                plan.arrivals().stream().map(Arrival::operation),
+                Stream.concat(plan.demands().stream(), plan.finalReads().stream()));
     }
 }

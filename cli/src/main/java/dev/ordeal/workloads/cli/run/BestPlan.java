@@ -34,7 +34,7 @@ final class BestPlan {
                 RunOrigin.write(directory, best.spec());
             }
             Path file = new RunDirectory(directory).plan();
-            Folders.replaceFile(file, PlanJson.write(best));
+            Folders.replaceFile(file, fresh -> PlanJson.write(PlanJson.toTree(best), fresh));
             if (kept == null) {
                 out.println("until it is recorded, the smallest plan so far is " + file);
             }

@@ -25,7 +25,7 @@ public final class Plans {
     public static void write(Scenario scenario, Path file) {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
-            Files.writeString(file, PlanJson.write(scenario));
+            PlanJson.write(scenario, file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -333,7 +333,7 @@ public final class Journal implements AutoCloseable {
     }
 
     void keepPlan(int index, Scenario scenario) {
-        Folders.write(planOf(index), PlanJson.write(scenario));
+        PlanJson.write(scenario, planOf(index));
     }
 
     private Path file() {

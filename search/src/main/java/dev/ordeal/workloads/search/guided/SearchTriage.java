@@ -4,7 +4,6 @@ import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.night.Signature;
-import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
@@ -175,7 +174,7 @@ final class SearchTriage {
                                 (bug, signature) -> listener.seenAgain(signature));
                 if (ofOthers == Novelty.UNCONFIRMED) {
                     Path file = folder.resolveSibling("confirmation-" + index + ".plan.json");
-                    Folders.write(file, PlanJson.write(plan));
+                    PlanJson.write(plan, file);
                     doubt =
                             new SearchSummary.Doubt(
                                     NOT_REPEATED,
