@@ -40,6 +40,14 @@ public final class AgedKeys {
                 timeNanos, FRESH_KEY_FAILED, Map.of("sentence", "a fresh key does not work"));
     }
 
+    /// Returns how many keys had retired by the end of the run; 0 if the run kept its keys.
+    public static long countRetired(History history) {
+        return event(history, READ_BACK).map(event -> event.value().get("retired")).orElse(null)
+                        instanceof Number retired
+                ? retired.longValue()
+                : 0;
+    }
+
     /// Adds this to the finding on whether the run tested anything.
     static Finding addTo(Finding finding, RunRecord run) {
         History history = run.history();

@@ -507,6 +507,10 @@ public final class ReportedRun {
         if (facts != null && nodes.isEmpty()) {
             ClaimAdvice.of(facts.workload(), history, judgement).ifPresent(notes::add);
         }
+        // The simulated systems are ours, and their keys never expire.
+        if (facts != null && !facts.cluster().equals("sim")) {
+            RetiredKeyAdvice.of(history, judgement).ifPresent(notes::add);
+        }
         boolean early = true;
         for (NemesisEvent event : history.nemesis()) {
             if (event instanceof NemesisEvent.PhaseEntered entered) {
