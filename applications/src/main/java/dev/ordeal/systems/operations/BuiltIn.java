@@ -17,6 +17,9 @@ public final class BuiltIn {
     public static final Set<String> CONDITIONAL =
             Set.of("cas", "declare", "transfer", "acquire", "release");
 
+    /// Those whose answer may be that there is no value.
+    public static final Set<String> MAY_FIND_NOTHING = Set.of("read", "dequeue");
+
     private BuiltIn() {}
 
     /// The operations of a workload; empty for one of another jar.

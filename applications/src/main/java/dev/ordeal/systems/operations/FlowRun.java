@@ -72,7 +72,7 @@ final class FlowRun {
                 return stopped(index, reply.outcome(), reply.summary());
             }
             HttpSession.Response response = Objects.requireNonNull(reply.response());
-            if (step.call().statuses().meansAbsent(response)) {
+            if (step.call().meansAbsent(response)) {
                 return reply.outcome();
             }
             step.call().readVersion(response, variables);

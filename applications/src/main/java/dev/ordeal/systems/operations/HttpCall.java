@@ -42,12 +42,14 @@ public record HttpCall(
     /// @param result a JSON pointer; empty: the whole body
     /// @param version a JSON pointer, or the name of a header; empty: there is none
     /// @param expectsWholeList whether it matters if the result goes on in further pages
+    /// @param mayBeAbsent whether a body without any data, such as `{}`, says that there is no value
     public record Reading(
             String result,
             boolean isBase64,
             String version,
             Dialect dialect,
-            boolean expectsWholeList) {}
+            boolean expectsWholeList,
+            boolean mayBeAbsent) {}
 
     public enum Dialect {
         PLAIN,
@@ -80,7 +82,8 @@ public record HttpCall(
                         reading.isBase64,
                         reading.version,
                         reading.dialect,
-                        reading.expectsWholeList);
+                        reading.expectsWholeList,
+                        reading.mayBeAbsent);
         return new HttpCall(method, path, headers, credentials, body, statuses, filled, following);
     }
 
@@ -93,6 +96,29 @@ public record HttpCall(
                 && following.pages() == null
                 && response != null
                 && isListedAsOk(response);
+    }
+
+    /// Whether the response says that there is no value, by its status or by its empty body.
+    boolean meansAbsent(HttpSession.Response response) {
+        return statuses.meansAbsent(response) || isEmptyAnswer(response);
+    }
+
+    /// Whether a successful response has neither the result nor any other data. A misspelt pointer does not look like
+    /// this for long, because the body has data once the key has a value.
+    private boolean isEmptyAnswer(HttpSession.Response response) {
+        if (!reading.mayBeAbsent
+                || following.polling() != null
+                || following.pages() != null
+                || !isListedAsOk(response)) {
+            return false;
+        }
+        JsonNode body = parsed(response.body());
+        return hasNoData(body) && body.at(reading.result).isMissingNode();
+    }
+
+    private static boolean hasNoData(JsonNode json) {
+        return json.isNull()
+                || (json.isContainerNode() && json.valueStream().allMatch(HttpCall::hasNoData));
     }
 
     /// Whether it promises to change nothing.
@@ -123,7 +149,7 @@ public record HttpCall(
             HttpSession.Response response = session.send(request(variables), deadlineNanos);
             log.received(entry, response.status());
             reply = reply(response, whole -> quoted(whole.status(), whole.body()));
-            if (reply.outcome() instanceof Completion.Ok && !statuses.meansAbsent(response)) {
+            if (reply.outcome() instanceof Completion.Ok && !meansAbsent(response)) {
                 readVersion(response, variables);
             }
         } catch (IOException e) {
@@ -180,7 +206,7 @@ public record HttpCall(
                         ? statuses.of(response)
                         : statuses.ofErrors(response.status(), errors);
         return switch (meaning.orElse(null)) {
-            case OK -> result(response, quoted);
+            case OK -> isEmptyAnswer(response) ? Completion.saw(null) : result(response, quoted);
             case ABSENT -> Completion.saw(null);
             case REFUSED -> new Completion.Refused(Completion.NO_VERSION);
             case FAIL -> new Completion.Failed(quoted.get());

@@ -233,7 +233,7 @@ record StepSender(
         Reply reply = step.call().reply(response, this::quoted);
         Completion outcome = reply.outcome();
         Map<String, Object> kept = new LinkedHashMap<>();
-        if (outcome instanceof Completion.Ok && !statuses.meansAbsent(response)) {
+        if (outcome instanceof Completion.Ok && !step.call().meansAbsent(response)) {
             for (var keep : step.keep().entrySet()) {
                 Optional<Object> value = keep.getValue().from(response, session.cookies);
                 if (value.isPresent()) {

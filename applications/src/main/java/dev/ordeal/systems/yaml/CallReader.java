@@ -244,8 +244,8 @@ record CallReader(
         if (!result.isEmpty() && !result.startsWith("/")) {
             operation.problem(
                     "result",
-                    "result must be a JSON pointer such as /items/0/id, not \"%s\""
-                            .formatted(result));
+                    "result must be a JSON pointer such as /items/0/id, not \"%s\": write %s"
+                            .formatted(result, Pointers.suggest(result)));
         }
         return new HttpCall.Reading(
                 result,
@@ -253,7 +253,8 @@ record CallReader(
                 operation.optionalText("version").orElse(""),
                 dialect,
                 name.equals(CheckReader.NAME_IN_MESSAGES)
-                        && !FollowingReader.hasOnlyOnePage(operation));
+                        && !FollowingReader.hasOnlyOnePage(operation),
+                !workloads.isEmpty() && BuiltIn.MAY_FIND_NOTHING.contains(name));
     }
 
     private void checkStatements(Section operation, String key, List<String> statements) {

@@ -35,7 +35,7 @@ final class HttpCallTest {
                         "",
                         RequestBody.NONE,
                         STATUSES,
-                        new HttpCall.Reading("", false, "", HttpCall.Dialect.PLAIN, false),
+                        new HttpCall.Reading("", false, "", HttpCall.Dialect.PLAIN, false, false),
                         Following.NONE);
         return new DescribedClient(
                 Map.of("read", new DescribedOperation(call, null, "", false, false)),

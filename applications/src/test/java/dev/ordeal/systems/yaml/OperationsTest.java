@@ -196,6 +196,31 @@ final class OperationsTest {
                 .hasMessageContaining("result: /value");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {}                          | true
+                    null                        | true
+                    {"data": {}, "kvs": []}     | true
+                    {"data": null}              | true
+                    {"data": {"vaule": "5"}}    | false
+                    {"error": "busy"}           | false
+                    ''                          | false
+                    """)
+    void aReadWithoutAnyDataFoundNoValue(String body, boolean isAbsent) throws Exception {
+        String register = REGISTER.replace("absent: 404", "result: /data/value") + "lacks: [cas]";
+
+        Completion read = invoke(register, Operation.read("k1"), "200 " + body);
+
+        if (isAbsent) {
+            assertThat(read).isEqualTo(Completion.saw(null));
+        } else {
+            assertThat(read).isInstanceOf(Completion.Unknown.class);
+        }
+    }
+
     @Test
     void aCasByVersionIsRefusedOnlyIfItReadAnotherValue() throws Exception {
         String register =

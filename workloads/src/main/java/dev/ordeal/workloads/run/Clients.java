@@ -400,6 +400,8 @@ final class Clients implements AutoCloseable {
             unreadable
                     .judge(
                             call.operation,
+                            call.beganNanos,
+                            scheduler.nanos(),
                             result,
                             call.slot.hasUnreadableAnswer(),
                             recorder.wasDisturbed())
