@@ -213,7 +213,9 @@ final class CheckReader {
     /// A single slash stands for the whole row.
     private static String pointer(Section section, String key, String typed) {
         if (!typed.startsWith("/")) {
-            section.problem(key, "a column or field must be a JSON pointer: write /" + typed);
+            section.problem(
+                    key,
+                    "a column or field must be a JSON pointer: write " + Pointers.suggest(typed));
         }
         return typed.equals("/") ? "" : typed;
     }

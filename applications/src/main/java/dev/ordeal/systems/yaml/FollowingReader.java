@@ -85,7 +85,8 @@ final class FollowingReader {
     /// A single slash stands for the whole value.
     private static String pointer(Section section, String key, String typed) {
         if (!typed.startsWith("/")) {
-            section.problem(key, "a field must be a JSON pointer: write /" + typed);
+            section.problem(
+                    key, "a field must be a JSON pointer: write " + Pointers.suggest(typed));
         }
         return typed.equals("/") ? "" : typed;
     }

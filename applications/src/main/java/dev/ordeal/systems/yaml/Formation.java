@@ -66,13 +66,51 @@ final class Formation {
                     .ifPresentOrElse(steps::add, () -> step.require("http"));
             step.nothingElse();
         }
-        List<Template> arguments = reader.command(keys, "args", keys.oneOrMore("args"), true);
+        List<Template> arguments = reader.command(keys, "args", readArguments(keys), true);
         boolean atEveryStart = keys.flag("every_start").orElse(false);
         keys.nothingElse();
         if (arguments.isEmpty() && steps.isEmpty()) {
             file.problem(key, key + " needs args, http, command or steps");
         }
         return new Part(arguments, atEveryStart, steps);
+    }
+
+    /// Reads `args`. A string such as `-join {leader:client}` is a command line, and is split at the spaces outside its placeholders.
+    /// A string without an option, or one option such as `--name=a b`, is a single argument.
+    private static List<String> readArguments(Section keys) {
+        List<String> typed = keys.oneOrMore("args");
+        if (keys.isList("args") || typed.isEmpty()) {
+            return typed;
+        }
+        List<String> words = splitIntoWords(typed.getFirst());
+        boolean isCommandLine =
+                words.size() > 1
+                        && (words.getFirst().matches("-[^=]*")
+                                || words.stream().skip(1).anyMatch(word -> word.startsWith("-")));
+        if (isCommandLine && typed.getFirst().matches("(?s).*['\"\\\\].*")) {
+            keys.problem(
+                    "args",
+                    "no shell reads the quotes or backslashes in args: write a list with one entry for each argument, such as  args: [-name, \"a b\"]");
+        }
+        return isCommandLine ? words : typed;
+    }
+
+    private static List<String> splitIntoWords(String line) {
+        List<String> words = new ArrayList<>();
+        int start = 0;
+        int depth = 0;
+        for (int i = 0; i <= line.length(); i++) {
+            if (i == line.length() || (depth <= 0 && Character.isWhitespace(line.charAt(i)))) {
+                words.add(line.substring(start, i));
+                start = i + 1;
+            } else if (line.charAt(i) == '{') {
+                depth++;
+            } else if (line.charAt(i) == '}') {
+                depth--;
+            }
+        }
+        words.removeIf(String::isEmpty);
+        return words;
     }
 
     /// Whether nodes join by themselves, so that Ordeal cannot repeat an attempt that came too early.

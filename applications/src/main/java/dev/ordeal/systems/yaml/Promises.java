@@ -5,12 +5,14 @@ import static dev.ordeal.nemesis.system.LogInvariant.Rule.APPLIED_ONCE;
 import static dev.ordeal.nemesis.system.LogInvariant.Rule.NEVER_FALLS;
 import static dev.ordeal.nemesis.system.LogInvariant.Rule.ONE_VALUE;
 
+import dev.ordeal.nemesis.Closest;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.OutsideFault;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.nemesis.system.TypedPattern;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -19,7 +21,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The keys `tolerates` and `invariants`: which faults a system bears, and what its logs never show.
@@ -109,7 +113,9 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
         try {
             // Other keys have their regular expressions between slashes.
             String pattern = typed.replaceFirst("^/(.+)/$", "$1");
-            return Optional.of(new LogInvariant(name, rule, TypedPattern.compile(pattern)));
+            Pattern compiled = TypedPattern.compile(pattern);
+            checkGroupNames(compiled.namedGroups().keySet(), rule);
+            return Optional.of(new LogInvariant(name, rule, compiled));
         } catch (IllegalArgumentException e) {
             map.problem(
                     name,
@@ -118,6 +124,33 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
                             + ": "
                             + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
             return Optional.empty();
+        }
+    }
+
+    /// Throws if a group is named almost like one that the rule reads, since the rule would silently go without it. Other names
+    /// are allowed, because a pattern may need groups of its own.
+    private static void checkGroupNames(Set<String> names, LogInvariant.Rule rule) {
+        List<String> meaningful =
+                switch (rule) {
+                    case ONE_VALUE, NEVER_FALLS -> List.of("key", "value");
+                    case APPLIED, APPLIED_ONCE ->
+                            List.of("index", "entry", "term", "key", "value", "state");
+                    case LEADS -> List.of("term");
+                    case TERM -> List.of("term", "role");
+                    case VOTES, STARTS -> List.of("term", "candidate");
+                };
+        // Without any of these, groups count by their positions, whatever their names are.
+        if (Collections.disjoint(names, meaningful)) {
+            return;
+        }
+        List<String> missing = meaningful.stream().filter(group -> !names.contains(group)).toList();
+        for (String name : new TreeSet<>(names)) {
+            Optional<String> meant = Closest.to(name.toLowerCase(Locale.ROOT), missing);
+            if (!meaningful.contains(name) && meant.isPresent()) {
+                throw new IllegalArgumentException(
+                        "the group %s is not read: write (?<%s>…), or (?:…) if it means something else"
+                                .formatted(name, meant.get()));
+            }
         }
     }
 }

@@ -26,99 +26,6 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 /// Reads a part of a file that is a map. Each invalid value becomes a problem of the [file][YamlFile], and reading continues with a
 /// replacement. Nobody uses the replacement, because [YamlFile#throwIfAny] is called first.
 public final class Section {
-    /// A valid line for each key, with the keys around it.
-    private static final String EXAMPLES =
-            """
-            name: my-store
-            services: {api: {start: [node, api.js], ports: {client: 8000}}}
-            services.api: {start: [node, api.js], ports: {client: 8000}}
-            after: [redis]
-            operations: {order: {http: "POST /orders/{key}"}}
-            operations.order: {http: "POST /orders/{key}"}
-            headers: {Idempotency-Key: "{value}"}
-            values: {amount: 1..5, colour: [red, blue], to: key}
-            if_absent: {http: "POST /keys/{key}"}
-            sql: ["update stock set sold = sold + 1 where id = {key}"]
-            steps: [{http: POST /orders, keep: {id: /id}}, {http: "POST /orders/{id}/pay"}]
-            step: {http: POST /orders}
-            step.http: POST /orders
-            keep: {token: /token}
-            multipart: {title: "{value}", photo: {file: photo.png}}
-            graphql: {query: "query($id: ID!) { order(id: $id) { state } }", variables: {id: "{order}"}}
-            graphql.query: "{ orders { id } }"
-            pages: {next: Link}
-            until: {/state: done}
-            form: {user: "u{client}", password: secret}
-            basic_auth: {user: admin, password: secret}
-            basic_auth.user: admin
-            http: {to: "api:8000", headers: {Authorization: "Bearer {token}"}}
-            expired: [401, 302 /login]
-            ok: [200, 201]
-            absent: [404]
-            refused: [409]
-            fail: [503]
-            database: {driver: postgresql, name: postgres, user: postgres}
-            database.driver: postgresql
-            database.name: postgres
-            database.user: postgres
-            tests: {load: [pytest, -q], unknown: 75}
-            tests.first: [python3, prepare.py]
-            tests.load: [pytest, -q]
-            tests.last: [python3, audit.py]
-            tests.antithesis: all
-            tests.environment: {URL: "http://{address:client}"}
-            docker: {packages: [nodejs, redis-server]}
-            docker.packages: [nodejs, redis-server]
-            outside: {api.example.com: {charges: {http: POST /charges}}}
-            ports: {client: 8000, peer: 9000}
-            start: [python3, server.py, "--id", "{id}", "--listen", "{listen:client}"]
-            environment: {STORE_HOME: "{data}"}
-            files: {"conf/store.conf": "listen = {listen:client}"}
-            client: [python3, client.py]
-            claims: {register: linearizable}
-            log: {failures: ["checksum mismatch"]}
-            settings: {SNAPSHOT_ENTRIES: [10000, 100, 5]}
-            settings.NAME: [10000, 100, 5]
-            chores: {compact: [sh, compact.sh, "{listen:client}"]}
-            tolerates: {power: false, clock: true}
-            invariants: {one-leader: {one_value: 'leads in term (\\d+)'}}
-            invariants.NAME: {one_value: 'leads in term (\\d+)'}
-            serial.ignore: [order/updated_at]
-            serial.accept: {close + rename: order/edits}
-            serial.without: [search]
-            checks: {stock: [python3, stock.py]}
-            checks.stock: [python3, stock.py]
-            checks.stock.where: {/state: paid}
-            checks.stock.unique: [/event, /seat]
-            leader: "http://{ip}:{client}/leader"
-            members: {list: "http://{ip}:{client}/members", add: …, remove: …}
-            members.list: "http://{ip}:{client}/members"
-            members.add: [sh, add.sh, "{leader:client}", "{id}", "{address:peer}"]
-            members.remove: [sh, remove.sh, "{leader:client}", "{id}"]
-            attach: {nodes: {n1: {client: "127.0.0.1:8001"}, n2: …}}
-            attach.nodes: {n1: {client: "127.0.0.1:8001"}, n2: …}
-            attach.nodes.n1: {client: "127.0.0.1:8001"}
-            attach.nodes.n1.client: "127.0.0.1:8001"
-            compose: {file: docker-compose.yml, nodes: [n1, n2, n3]}
-            compose.file: docker-compose.yml
-            compose.nodes: [n1, n2, n3], the services that are nodes
-            compose.images: [images.tar]
-            compose.without: [grafana]
-            compose.share: [volumes.uploads, /var/run/docker.sock]
-            compose.writable: {proxy: [/var/cache/nginx]}
-            secrets: {LICENSE: true, PAGE_TOKEN: false}
-            inherit: [PATH, DATABASE_URL], or none
-            campaigns: {search: {explore: register, system: ordeal.yaml}}
-            campaigns.NAME.sim: [register, append]
-            campaigns.NAME.run: [register, append]
-            campaigns.NAME.faults: ["partition,kill", pause]
-            campaigns.NAME.plans: suites/plans
-            campaigns.NAME.scoreboard: sim
-            campaigns.NAME.board: all
-            known.ID.issue: "https://example.org/issues/1"
-            known.ID.until: 2027-03-31
-            """;
-
     private final YamlFile file;
     private final Node node;
     private final String name;
@@ -134,7 +41,10 @@ public final class Section {
         if (!(node instanceof MappingNode map)) {
             String wrong =
                     (name.isEmpty() ? "the file" : name) + " must be a map, not " + kind(node);
-            file.add(node, name, wrong + ": write  " + example(name.isEmpty() ? "name" : name));
+            file.add(
+                    node,
+                    name,
+                    wrong + KeyExamples.advise("write", name.isEmpty() ? "name" : name));
             return;
         }
         for (NodeTuple tuple : map.getValue()) {
@@ -160,30 +70,6 @@ public final class Section {
         T read = content.apply(all);
         file.throwIfAny();
         return read;
-    }
-
-    private static String example(String path) {
-        if (path.matches("outside\\..+\\.(http|headers)")) {
-            return path.endsWith("http") ? "http: POST /charges" : example("headers");
-        }
-        String known =
-                path.replaceFirst("^attach\\.nodes\\.n\\d+", "attach.nodes.n1")
-                        .replaceFirst("^(services|operations)\\.[^.]+\\.", "")
-                        .replaceFirst("^steps\\.\\d+", "step")
-                        .replaceFirst("^(step|http)\\.(?!http$)", "")
-                        .replaceFirst("^operations\\..+", "operations.order")
-                        .replaceFirst("^services\\..+", "services.api")
-                        .replaceFirst("^outside\\..+", "outside")
-                        .replaceFirst("^checks\\.[^.]+", "checks.stock")
-                        .replaceFirst("^(settings|invariants)\\..+", "$1.NAME")
-                        .replaceFirst("^known\\.[^.]+", "known.ID")
-                        .replaceFirst("^campaigns\\.[^.]+\\.", "campaigns.NAME.");
-        return EXAMPLES.lines()
-                .filter(line -> line.startsWith(known + ": "))
-                .findFirst()
-                .orElse(known + ": [sh, my-script.sh, \"{id}\"]")
-                .substring(known.lastIndexOf('.') + 1)
-                .replaceFirst("^step:", "-");
     }
 
     public boolean has(String key) {
@@ -256,7 +142,7 @@ public final class Section {
                 return list.getValue().stream().map(one -> text(one, path(key))).toList();
             }
             String wrong = path(key) + " must be a list of strings, not " + kind(value);
-            problem(key, wrong + ": write  " + example(path(key)));
+            problem(key, wrong + KeyExamples.advise("write", path(key)));
             return List.of("wrong");
         });
     }
@@ -374,8 +260,11 @@ public final class Section {
         } else if (value != null) {
             problem(
                     key,
-                    "%s must be a list of maps, not %s: write  %s"
-                            .formatted(path(key), kind(value), example(path(key))));
+                    "%s must be a list of maps, not %s%s"
+                            .formatted(
+                                    path(key),
+                                    kind(value),
+                                    KeyExamples.advise("write", path(key))));
         }
         return sections;
     }
@@ -414,7 +303,7 @@ public final class Section {
             file.add(tuple.getKeyNode(), path, "there is no key \"" + path + "\": " + advice);
         });
         for (String key : missing) {
-            problem(key, path(key) + " is missing: add  " + example(path(key)));
+            problem(key, path(key) + " is missing" + KeyExamples.advise("add", path(key)));
         }
     }
 

@@ -214,7 +214,9 @@ final class ServiceReader {
         String typed = section.optionalText(key).orElse("");
         if (!typed.isEmpty() && !typed.startsWith("/")) {
             section.problem(
-                    key, "leader.%s must be a JSON pointer: write /%s".formatted(key, typed));
+                    key,
+                    "leader.%s must be a JSON pointer: write %s"
+                            .formatted(key, Pointers.suggest(typed)));
         }
         return typed;
     }

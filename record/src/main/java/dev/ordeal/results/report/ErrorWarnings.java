@@ -7,6 +7,7 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.declared.NoErrors;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.history.Responses;
 import dev.ordeal.results.record.RecordedLogs;
@@ -101,7 +102,11 @@ public final class ErrorWarnings {
     }
 
     private String sentence(List<HttpOutcome> errors) {
-        HttpOutcome first = errors.getFirst();
+        HttpOutcome first =
+                errors.stream()
+                        .filter(error -> !hasFailed(error))
+                        .findFirst()
+                        .orElse(errors.getFirst());
         long calm = errors.stream().filter(each -> each.period() == Period.WITHOUT_FAULT).count();
         String names =
                 errors.stream()
@@ -150,28 +155,58 @@ public final class ErrorWarnings {
         return "";
     }
 
-    /// Sentences that each begin with the end of the one before.
+    /// Returns the sentences that say what to do. Each begins with the full stop of the one before.
     private String advice(HttpOutcome error, boolean wasWithoutFault) {
-        String advice = "";
-        if (isAboutSession(error)) {
-            advice =
-                    ". A client may have lost its session: if it should log in again then, add  expired: [%s]  under http"
-                            .formatted(error.status());
-        } else if (!takesChecks && error.status() / 100 == 3) {
-            advice = ". To follow it to the leader, add  redirects: 2  to the operation";
-        } else if (!takesChecks && error.status() == 404) {
-            advice = ". If that means that the key has no value, add  absent: [404]  to the read";
-        } else if (error.status() > 0 && error.status() < 500 && error.step() != Responses.LOGIN) {
-            advice =
-                    takesChecks
-                            ? ". If that is a regular answer, list it under ok or refused, or under fail if it is an error without effect"
-                            : ". If such a request never takes effect, as at a node that does not lead, list it under fail";
-        }
+        String advice = adviseOnStatus(error).map(sentence -> ". " + sentence).orElse("");
         return takesChecks && wasWithoutFault
                 ? advice
                         + ". To make this a violation, add  no errors: {no_errors: %s}  under checks"
                                 .formatted(
                                         error.status() == 0 ? NoErrors.NO_RESPONSE : error.status())
                 : advice;
+    }
+
+    private Optional<String> adviseOnStatus(HttpOutcome error) {
+        int status = error.status();
+        boolean isRead = history.f(error.operation()).equals("read");
+        if (isAboutSession(error)) {
+            return Optional.of(
+                    "A client may have lost its session: if it should log in again then, add  expired: [%s]  under http"
+                            .formatted(status));
+        }
+        if (!takesChecks && status / 100 == 3) {
+            return Optional.of("To follow it to the leader, add  redirects: 2  to the operation");
+        }
+        if (status == 0 || status >= 500 || error.step() == Responses.LOGIN) {
+            return Optional.empty();
+        }
+        if (hasFailed(error)) {
+            if (takesChecks) {
+                return Optional.of(
+                        "If that is a regular answer, list it under ok or refused, and not under fail");
+            }
+            return status == 404 && isRead
+                    ? Optional.of(
+                            "If that means that the key has no value, list 404 under absent, and not under fail")
+                    : Optional.empty();
+        }
+        if (String.valueOf(history.error(error.operation())).startsWith("no /")) {
+            return Optional.of(
+                    "Correct the result of the operation. If such an answer means that there is no value, add  absent: [%s TEXT]  with a text that only such answers have"
+                            .formatted(status));
+        }
+        if (takesChecks) {
+            return Optional.of(
+                    "If that is a regular answer, list it under ok or refused, or under fail if it is an error without effect");
+        }
+        return Optional.of(
+                status == 404 && isRead
+                        ? "If that means that the key has no value, add  absent: [404]  to the read"
+                        : "If such a request never takes effect, as at a node that does not lead, list it under fail");
+    }
+
+    /// Whether the operation certainly had no effect, usually because its status is already listed under `fail`.
+    private boolean hasFailed(HttpOutcome error) {
+        return history.outcome(error.operation()) == Outcome.FAILED;
     }
 }

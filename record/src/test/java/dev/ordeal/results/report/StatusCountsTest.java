@@ -132,6 +132,33 @@ final class StatusCountsTest {
     }
 
     @Test
+    void aStatusThatIsListedUnderFailGetsNoAdviceToListItThere() {
+        enterLoad();
+        begin(2);
+        log.responded(
+                2 * SECOND,
+                process,
+                new Responses(
+                        421,
+                        List.of(new Responses.Response(1, 1, 421)),
+                        ErrorKind.REJECTED,
+                        0,
+                        ""));
+        log.fail(2 * SECOND, process, "buy", "k1", "HTTP 421");
+        buy(3, 422);
+
+        Map<String, String> warnings =
+                new ErrorWarnings(
+                                log.history(),
+                                new RecordedLogs(new RunDirectory(directory), 0),
+                                false)
+                        .byStatus();
+
+        assertThat(warnings.get("HTTP 421")).doesNotContain("under fail");
+        assertThat(warnings.get("HTTP 422")).contains("under fail");
+    }
+
+    @Test
     void aLostSessionIsAWarningAtAnyTime() {
         enterLoad();
         fault();
