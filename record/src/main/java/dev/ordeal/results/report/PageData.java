@@ -37,6 +37,9 @@ final class PageData {
     /// More operations do not fit even if they are compressed.
     private static final int MAX_PACKED = 200_000;
 
+    /// Packing takes about half of this much heap for each operation. In a smaller heap, the page does without.
+    private static final long HEAP_BYTES_PER_PACKED = 3_000;
+
     private static final int MAX_UNKNOWN = 4_000;
 
     /// Few enough that their bars do not cover the shades.
@@ -93,7 +96,9 @@ final class PageData {
     }
 
     private String packedOperations() throws JsonProcessingException {
-        if (history.size() <= MAX_OPERATIONS / divisor || history.size() > MAX_PACKED) {
+        long maxPacked =
+                Math.min(MAX_PACKED, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_PACKED);
+        if (history.size() <= MAX_OPERATIONS / divisor || history.size() > maxPacked) {
             return "";
         }
         BitSet all = new BitSet();
