@@ -11,9 +11,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Checks that the nodes applied one log, and that this log agrees with the responses to clients (Raft §5.4.3, State Machine
@@ -137,16 +140,19 @@ public final class CommitRules {
 
     /// Before a node applies an entry, the entry is on its disk. So after a restart the node finds it, in its log or in a snapshot.
     private void recoveries(NodeStreams node) {
+        BinaryOperator<Applied> further = BinaryOperator.maxBy(comparingLong(Applied::index));
+        NavigableMap<Integer, Applied> furthestByLife = new TreeMap<>();
+        budget.steps(node.applied().size());
+        node.applied().forEach(entry -> furthestByLife.merge(entry.incarnation(), entry, further));
         for (NodeEvent event : node.events()) {
             if (!(event instanceof NodeEvent.Started started)
                     || started.lastIndex() == NodeEvent.Started.UNKNOWN) {
                 continue;
             }
-            budget.steps(node.applied().size());
+            budget.steps(furthestByLife.size());
             Applied furthest =
-                    node.applied().stream()
-                            .filter(entry -> entry.incarnation() < started.incarnation())
-                            .max(comparingLong(Applied::index))
+                    furthestByLife.headMap(started.incarnation()).values().stream()
+                            .reduce(further)
                             .orElse(null);
             if (furthest != null && started.lastIndex() < furthest.index()) {
                 int life = started.incarnation();

@@ -1,9 +1,13 @@
 package dev.ordeal.checker.commit;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
 
 /// Two records of one index that contradict each other.
 ///
@@ -33,24 +37,20 @@ public record Divergence(Applied one, Applied other) {
 
     /// At the lowest index where records differ, the earliest record and the earliest that contradicts it.
     public static Optional<Divergence> first(List<NodeStreams> nodes) {
-        List<Applied> records =
-                nodes.stream()
-                        .flatMap(node -> node.applied().stream())
-                        .sorted(
-                                Comparator.comparingLong(Applied::index)
-                                        .thenComparingLong(Applied::nanos))
-                        .toList();
-        Applied earliest = null;
-        for (Applied record : records) {
-            if (earliest == null || earliest.index() != record.index()) {
-                earliest = record;
-            }
-            Optional<Divergence> divergence = of(earliest, record);
-            if (divergence.isPresent()) {
-                return divergence;
-            }
+        Comparator<Applied> order =
+                Comparator.comparingLong(Applied::index).thenComparingLong(Applied::nanos);
+        BinaryOperator<Applied> earlier = BinaryOperator.minBy(order);
+        Map<Long, Applied> earliest = new HashMap<>();
+        for (NodeStreams node : nodes) {
+            node.applied().forEach(record -> earliest.merge(record.index(), record, earlier));
         }
-        return Optional.empty();
+        Function<Applied, Optional<Divergence>> compare =
+                record -> of(earliest.getOrDefault(record.index(), record), record);
+        return nodes.stream()
+                .flatMap(node -> node.applied().stream())
+                .filter(record -> compare.apply(record).isPresent())
+                .min(order)
+                .flatMap(compare);
     }
 
     public long index() {

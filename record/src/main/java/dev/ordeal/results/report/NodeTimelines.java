@@ -4,6 +4,7 @@ import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -25,6 +26,7 @@ record NodeTimelines(String node, List<Span> spans, List<Event> events) {
     static NodeTimelines of(NodeStreams stream, long originNanos, Timeline timeline) {
         List<Span> spans = new ArrayList<>();
         List<Event> events = new ArrayList<>();
+        long[] times = timesOfRecords(stream);
         Span open = null;
         long started = 0;
         for (NodeEvent event : stream.events()) {
@@ -42,7 +44,7 @@ record NodeTimelines(String node, List<Span> spans, List<Event> events) {
                         new Life(
                                 stream.node(),
                                 started,
-                                lastRecord(stream, event.nanos()) - originNanos,
+                                lastRecord(times, event.nanos()) - originNanos,
                                 at);
                 add(
                         spans,
@@ -66,7 +68,7 @@ record NodeTimelines(String node, List<Span> spans, List<Event> events) {
                     new Life(
                             stream.node(),
                             started,
-                            lastRecord(stream, Long.MAX_VALUE) - originNanos,
+                            lastRecord(times, Long.MAX_VALUE) - originNanos,
                             end);
             add(spans, open, life.death(timeline, NodeTimelines::kills).orElse(end), end);
         }
@@ -85,13 +87,25 @@ record NodeTimelines(String node, List<Span> spans, List<Event> events) {
         }
     }
 
-    private static long lastRecord(NodeStreams node, long beforeNanos) {
-        return LongStream.concat(
-                        node.applied().stream().mapToLong(Applied::nanos),
-                        node.events().stream().mapToLong(NodeEvent::nanos))
-                .filter(nanos -> nanos < beforeNanos)
-                .max()
-                .orElse(beforeNanos);
+    /// The times of the node's entries and events, ascending. The many entries of a replay share a time, which is listed once.
+    private static long[] timesOfRecords(NodeStreams node) {
+        LongStream.Builder times = LongStream.builder();
+        long previous = Long.MIN_VALUE;
+        for (Applied entry : node.applied()) {
+            if (entry.nanos() != previous) {
+                times.add(entry.nanos());
+            }
+            previous = entry.nanos();
+        }
+        node.events().forEach(event -> times.add(event.nanos()));
+        return times.build().sorted().toArray();
+    }
+
+    /// The last of the times before the given one; that one itself if there is none.
+    private static long lastRecord(long[] times, long beforeNanos) {
+        int found = Arrays.binarySearch(times, beforeNanos - 1);
+        int last = found >= 0 ? found : -found - 2;
+        return last < 0 ? beforeNanos : times[last];
     }
 
     private static boolean kills(Timeline.Strike strike) {
