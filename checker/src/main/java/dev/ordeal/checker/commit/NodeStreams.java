@@ -15,7 +15,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +40,7 @@ public record NodeStreams(
     @Internal public static final String CLOCK_AHEAD = "monotonic-ahead";
 
     public NodeStreams {
-        applied = List.copyOf(applied);
+        applied = applied instanceof AppliedRecords ? applied : List.copyOf(applied);
         events = List.copyOf(events);
         notes = List.copyOf(notes);
         damages = List.copyOf(damages);
@@ -71,6 +73,15 @@ public record NodeStreams(
     ///
     /// @throws HistoryFormatException with the line, if a file has damage elsewhere
     public static NodeStreams read(String node, Path directory) {
+        return read(node, directory, new HashMap<>());
+    }
+
+    /// The same for one of several nodes.
+    ///
+    /// @param shared the entries of the other nodes, to which it adds its own, so that equal entries take memory only once
+    @Internal
+    public static NodeStreams read(
+            String node, Path directory, Map<Applied.Entry, Applied.Entry> shared) {
         List<String> notes = new ArrayList<>();
         try {
             long aheadNanos = clockAhead(directory.resolve(CLOCK_AHEAD));
@@ -80,7 +91,8 @@ public record NodeStreams(
                     applied,
                     open(directory.resolve("events.jsonl"), notes),
                     notes,
-                    aheadNanos);
+                    aheadNanos,
+                    shared);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -118,7 +130,7 @@ public record NodeStreams(
 
     /// Reads and closes the two files.
     public static NodeStreams read(String node, InputStream applied, InputStream events) {
-        return read(node, applied, events, new ArrayList<>(), 0);
+        return read(node, applied, events, new ArrayList<>(), 0, new HashMap<>());
     }
 
     private static NodeStreams read(
@@ -126,8 +138,9 @@ public record NodeStreams(
             InputStream appliedLines,
             InputStream eventLines,
             List<String> notes,
-            long aheadNanos) {
-        List<Applied> applied = new ArrayList<>();
+            long aheadNanos,
+            Map<Applied.Entry, Applied.Entry> shared) {
+        AppliedRecords.Builder applied = new AppliedRecords.Builder(shared);
         List<NodeEvent> events = new ArrayList<>();
         List<String> damages = new ArrayList<>();
         lines(
@@ -136,7 +149,10 @@ public record NodeStreams(
                 "applied.jsonl",
                 notes,
                 damages,
-                it -> applied.add(applied(node, it, aheadNanos)));
+                it ->
+                        applied.add(
+                                applied(node, it, aheadNanos),
+                                number(it, it.has("replayedFrom") ? "replayedFrom" : "index")));
         lines(
                 node,
                 eventLines,
@@ -144,7 +160,7 @@ public record NodeStreams(
                 notes,
                 damages,
                 it -> event(it, aheadNanos).ifPresent(events::add));
-        return new NodeStreams(node, applied, events, notes, damages);
+        return new NodeStreams(node, applied.build(), events, notes, damages);
     }
 
     private static InputStream open(Path file, List<String> notes) throws IOException {

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.board;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -113,9 +114,27 @@ final class RawRun {
         }
         try (Stream<Path> nodes = Files.list(run.resolve("nodes"))) {
             for (Path node : nodes.filter(Files::isDirectory).sorted().toList()) {
-                applied.addAll(lines(node.resolve("applied.jsonl")));
+                addApplied(lines(node.resolve("applied.jsonl")));
                 events.addAll(lines(node.resolve("events.jsonl")));
                 logs.put(node.getFileName().toString(), Files.readString(node.resolve("node.log")));
+            }
+        }
+    }
+
+    /// Adds the lines of one node, with a line for each entry of a replay.
+    private void addApplied(List<JsonNode> lines) {
+        Map<Long, ObjectNode> latest = new HashMap<>();
+        for (JsonNode line : lines) {
+            long last = line.path("index").asLong();
+            for (long index = line.path("replayedFrom").asLong(last); index < last; index++) {
+                ObjectNode again = Objects.requireNonNull(latest.get(index)).deepCopy();
+                again.set("incarnation", line.get("incarnation"));
+                again.set("nanos", line.get("nanos"));
+                applied.add(again);
+            }
+            applied.add(line);
+            if (!has(line, "kind", "snapshot")) {
+                latest.put(last, (ObjectNode) line);
             }
         }
     }

@@ -13,6 +13,7 @@ import dev.ordeal.node.raft.Persisted;
 import dev.ordeal.node.raft.Position;
 import dev.ordeal.node.raft.Role;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -30,10 +31,19 @@ import org.jspecify.annotations.Nullable;
 /// [#flush()] has returned. Not thread-safe.
 public final class Streams implements Journal {
     private static final JsonFactory JSON = new JsonFactory();
+    private static final String APPLIED = "applied.jsonl";
 
     private final String node;
     private final int incarnation;
+    private final AppliedLines appliedLines;
+
+    /// Null if the outputs are not files.
+    private @Nullable Path appliedFile;
+
+    /// Writes the fields of one applied entry at a time into `entryBytes`.
     private final JsonGenerator applied;
+
+    private final ByteArrayOutputStream entryBytes = new ByteArrayOutputStream();
     private final JsonGenerator events;
     private final LongSupplier clock;
     private boolean unflushed;
@@ -44,11 +54,12 @@ public final class Streams implements Journal {
     public Streams(Path directory, NodeId node, int incarnation, LongSupplier clock)
             throws IOException {
         this(
-                open(Files.createDirectories(directory).resolve("applied.jsonl")),
+                open(Files.createDirectories(directory).resolve(APPLIED)),
                 open(directory.resolve("events.jsonl")),
                 node,
                 incarnation,
                 clock);
+        appliedFile = directory.resolve(APPLIED);
     }
 
     /// Writes to these outputs instead of files.
@@ -62,7 +73,8 @@ public final class Streams implements Journal {
         this.node = node.name();
         this.incarnation = incarnation;
         this.clock = clock;
-        this.applied = generator(applied);
+        this.appliedLines = new AppliedLines(applied, node.name(), incarnation);
+        this.applied = generator(entryBytes);
         this.events = generator(events);
     }
 
@@ -99,7 +111,7 @@ public final class Streams implements Journal {
         if (entry.kind() == Entry.Kind.CONFIGURATION)
             applied.writeStringField("members", Membership.of(entry.payload()).toString());
         applied.writeBooleanField("applied", true);
-        endApplied(digest);
+        endApplied(entry.index(), digest);
     }
 
     @Override
@@ -120,18 +132,18 @@ public final class Streams implements Journal {
         if (why != null) {
             applied.writeStringField("result", why);
         }
-        endApplied(digest);
+        endApplied(entry.index(), digest);
     }
 
     @Override
     public void snapshot(Position last, long digest) throws IOException {
         startApplied(last, "snapshot");
         applied.writeBooleanField("applied", true);
-        endApplied(digest);
+        endApplied(last.index(), digest);
     }
 
     private void startApplied(Position position, String kind) throws IOException {
-        start(applied);
+        applied.writeStartObject();
         applied.writeNumberField("index", position.index());
         applied.writeNumberField("term", position.term());
         applied.writeStringField("kind", kind);
@@ -174,21 +186,28 @@ public final class Streams implements Journal {
         };
     }
 
-    private void endApplied(long digest) throws IOException {
+    private void endApplied(long index, long digest) throws IOException {
         applied.writeStringField("digest", HexFormat.of().toHexDigits(digest));
-        end(applied);
+        applied.writeEndObject();
+        applied.flush();
+        appliedLines.add(clock.getAsLong(), index, entryBytes.toByteArray());
+        entryBytes.reset();
+        unflushed = true;
     }
 
     // --- Events
 
     @Override
     public void started(Persisted recovered) throws IOException {
+        if (appliedFile != null && !recovered.entries().isEmpty()) {
+            appliedLines.expectReplay(appliedFile, recovered.snapshot().last().index());
+        }
         Position last = recovered.last();
         startEvent("started", recovered.term());
         events.writeStringField("vote", name(recovered.vote()));
         events.writeNumberField("lastIndex", last.index());
         events.writeNumberField("lastTerm", last.term());
-        end(events);
+        endLine();
     }
 
     @Override
@@ -196,21 +215,21 @@ public final class Streams implements Journal {
         startEvent("role", term);
         events.writeStringField("role", name(role));
         events.writeStringField("leader", name(leader));
-        end(events);
+        endLine();
     }
 
     @Override
     public void term(long term, long confirmed) throws IOException {
         startEvent("term", term);
         events.writeNumberField("confirmed", confirmed);
-        end(events);
+        endLine();
     }
 
     @Override
     public void vote(long term, NodeId vote) throws IOException {
         startEvent("vote", term);
         events.writeStringField("vote", vote.name());
-        end(events);
+        endLine();
     }
 
     @Override
@@ -220,17 +239,17 @@ public final class Streams implements Journal {
         events.writeNumberField("index", entry.index());
         events.writeNumberField("applied", lastApplied);
         events.writeStringField("members", members.toString());
-        end(events);
+        endLine();
     }
 
     /// Records a regular shutdown; always the last event of an incarnation.
     ///
     /// @param confirmed as in [#term], for the last term
     public void stopped(long confirmed) throws IOException {
-        start(events);
+        startLine();
         events.writeStringField("event", "stopped");
         events.writeNumberField("confirmed", confirmed);
-        end(events);
+        endLine();
     }
 
     /// The name of the role in the streams.
@@ -248,43 +267,42 @@ public final class Streams implements Journal {
     }
 
     private void startEvent(String event, long term) throws IOException {
-        start(events);
+        startLine();
         events.writeStringField("event", event);
         events.writeNumberField("term", term);
     }
 
-    // --- Lines
+    // --- Lines of events
 
-    private void start(JsonGenerator line) throws IOException {
-        line.writeStartObject();
-        line.writeStringField("node", node);
-        line.writeNumberField("incarnation", incarnation);
-        line.writeNumberField("nanos", clock.getAsLong());
+    private void startLine() throws IOException {
+        // The checker compares the times of entries with those of events.
+        appliedLines.endReplay();
+        events.writeStartObject();
+        events.writeStringField("node", node);
+        events.writeNumberField("incarnation", incarnation);
+        events.writeNumberField("nanos", clock.getAsLong());
     }
 
-    private void end(JsonGenerator line) throws IOException {
-        line.writeEndObject();
-        line.writeRaw('\n');
+    private void endLine() throws IOException {
+        events.writeEndObject();
+        events.writeRaw('\n');
         unflushed = true;
     }
 
     @Override
     public void flush() throws IOException {
         if (unflushed) {
-            flush(applied);
-            flush(events);
+            appliedLines.flush();
+            events.flush();
+            ((OutputStream) events.getOutputTarget()).flush();
             unflushed = false;
         }
-    }
-
-    private static void flush(JsonGenerator stream) throws IOException {
-        stream.flush();
-        ((OutputStream) stream.getOutputTarget()).flush();
     }
 
     @Override
     public void close() throws IOException {
         applied.close();
+        appliedLines.close();
         events.close();
     }
 }

@@ -19,8 +19,8 @@ public final class StoredJson {
 
     private static final String FIELD = "formatVersion";
 
-    /// Versions 3 to 5 only add keys, also to the history of a run, so older files and those without the field are read as they are.
-    static final int VERSION = 5;
+    /// Versions 3 to 6 only add keys, also to the history of a run, so older files and those without the field are read as they are.
+    static final int VERSION = 6;
 
     private StoredJson() {}
 

@@ -92,12 +92,12 @@ final class NightFilesTest {
         new Signatures("2026-03-01", List.of()).write(results);
         Path file = results.resolve("signatures.json");
         String text = Files.readString(file);
-        assertThat(text).startsWith("{\n  \"formatVersion\" : 5,");
-        Files.writeString(file, text.replace(" : 5,", " : 6,"));
+        assertThat(text).startsWith("{\n  \"formatVersion\" : 6,");
+        Files.writeString(file, text.replace(" : 6,", " : 7,"));
         assertThatExceptionOfType(RecordException.class)
                 .isThrownBy(() -> Signatures.read(results))
                 .withMessageEndingWith(
-                        "signatures.json: a newer Ordeal wrote this, in version 6 of the format; this one reads up to version 5");
+                        "signatures.json: a newer Ordeal wrote this, in version 7 of the format; this one reads up to version 6");
     }
 
     private static Night night(String name, String startedAt) {

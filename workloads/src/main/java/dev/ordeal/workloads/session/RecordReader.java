@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.session;
 
 import dev.ordeal.checker.RecordState;
+import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
@@ -17,7 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,6 +36,7 @@ final class RecordReader {
     private final History history;
     private final List<NodeStreams> nodes = new ArrayList<>();
     private final List<NodeStreams> logged = new ArrayList<>();
+    private final Map<Applied.Entry, Applied.Entry> entries = new HashMap<>();
     private final List<String> historyDamages = new ArrayList<>();
     private final List<String> nodeDamages = new ArrayList<>();
     private final List<String> runDamages = new ArrayList<>();
@@ -183,7 +187,7 @@ final class RecordReader {
             return;
         }
         try {
-            NodeStreams read = NodeStreams.read(name, directory.node(name));
+            NodeStreams read = NodeStreams.read(name, directory.node(name), entries);
             if (!verified) {
                 read.damages().forEach(damage -> nodeDamages.add("nodes/" + name + "/" + damage));
             }
