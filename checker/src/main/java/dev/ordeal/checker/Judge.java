@@ -56,6 +56,7 @@ public final class Judge {
                 findings.add(Finding.undecided(check, String.valueOf(e.getMessage())));
             }
         }
+        findings.replaceAll(new IncidentReview(run.history())::review);
         findings.sort(Comparator.comparingInt(Judge::place));
         boolean explain = !run.nodes().isEmpty() && findings.stream().anyMatch(Finding::isViolated);
         List<Finding> all = explain ? explained(findings, run, checks.committed(run)) : findings;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,20 @@ public record Judgement(List<Finding> findings) {
     @Internal
     public boolean wasCutShort() {
         return Boolean.TRUE.equals(figureOfRun(Assumptions.STOPPED_EARLY));
+    }
+
+    /// A sentence for each failure of the run's environment.
+    @Internal
+    public List<String> incidents() {
+        return figureOfRun(IncidentReview.INCIDENTS) instanceof List<?> sentences
+                ? sentences.stream().map(String::valueOf).toList()
+                : List.of();
+    }
+
+    /// Says that an overloaded machine has slowed the run down; empty if it has not.
+    @Internal
+    public Optional<String> slowdown() {
+        return Optional.ofNullable(figureOfRun(IncidentReview.SLOWDOWN)).map(String::valueOf);
     }
 
     private @Nullable Object figureOfRun(String name) {
