@@ -1,5 +1,6 @@
 package dev.ordeal.junit;
 
+import dev.ordeal.checker.history.Incident;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
@@ -8,6 +9,7 @@ import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.NemesisEvent.LiftProbed;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.cluster.ProbeResult;
@@ -101,6 +103,7 @@ final class Chaos implements AutoCloseable {
         try (LiveCluster cluster = nodes.apply(loop)) {
             long origin = System.nanoTime() - recorder.nanos();
             cluster.onNodeFailure(it -> recorder.nemesis(it.at(it.timeNanos() - origin)));
+            cluster.onIncident(incident -> recordIncident(incident.shiftedBy(-origin)));
             loop.runUntil(cluster.start());
             running = cluster;
             begun.countDown();
@@ -121,6 +124,14 @@ final class Chaos implements AutoCloseable {
         } finally {
             begun.countDown();
             calm.countDown();
+        }
+    }
+
+    /// An incident that would end a run fails the test with an error, so that it neither passes nor reports a violation.
+    private void recordIncident(Incident incident) {
+        recorder.nemesis(incident.toEvent(incident.toNanos()));
+        if (incident.kind().endsRun()) {
+            throw new ClusterException.EnvironmentFailed(incident.sentence());
         }
     }
 

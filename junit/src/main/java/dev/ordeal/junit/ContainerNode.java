@@ -3,13 +3,16 @@ package dev.ordeal.junit;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.Ports;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.Incidents;
 import dev.ordeal.nemesis.docker.ContainerEngine;
 import dev.ordeal.nemesis.docker.ContainerFaults;
+import dev.ordeal.nemesis.docker.EngineCalls;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached.State;
 import java.io.IOException;
@@ -48,7 +51,7 @@ final class ContainerNode implements ChaosNode {
         try {
             command.run();
         } catch (DockerException e) {
-            throw new IOException("Docker refuses: " + e.getMessage(), e);
+            throw new IOException("Docker refuses: " + EngineCalls.describe(e), e);
         }
     }
 
@@ -56,8 +59,8 @@ final class ContainerNode implements ChaosNode {
         return container.getDockerClient();
     }
 
-    ContainerEngine engine() {
-        return ContainerEngine.of(client());
+    ContainerEngine engine(EngineCalls calls) {
+        return ContainerEngine.of(client(), calls);
     }
 
     String id() {
@@ -125,8 +128,15 @@ final class ContainerNode implements ChaosNode {
     }
 
     @Override
-    public State state() {
-        InspectContainerResponse.ContainerState state = inspect().getState();
+    public State state() throws IOException {
+        InspectContainerResponse.ContainerState state;
+        try {
+            state = inspect().getState();
+        } catch (NotFoundException removed) {
+            return State.DOWN;
+        } catch (DockerException e) {
+            throw new IOException("Docker refuses: " + EngineCalls.describe(e), e);
+        }
         if (Boolean.TRUE.equals(state.getPaused())) {
             return State.PAUSED;
         }
@@ -172,9 +182,9 @@ final class ContainerNode implements ChaosNode {
         if (!(from instanceof ContainerNode sender && to instanceof ContainerNode receiver)) {
             throw new IOException("links are cut between containers only");
         }
+        Incidents unheard = new Incidents();
         ContainerFaults link =
-                new ContainerFaults(
-                        sender.engine(), Path.of(""), node -> sender.state() != State.DOWN);
+                new ContainerFaults(sender.engine(new EngineCalls(unheard)), Path.of(""), unheard);
         link.started(LINK.from(), sender.id());
         link.started(LINK.to(), receiver.id());
         return link;

@@ -197,7 +197,7 @@ public final class Ordeal {
                         .anyMatch(fault -> fault.needs().contains(Control.CLOCK));
         OwnNodes system = new OwnNodes(List.of(nodes));
         ClusterSpec plain = new ClusterSpec(nodes.length, folder.resolve("nodes"), system);
-        ClusterSpec spec = needsClocks && system.engine().isPresent() ? plain.withClocks() : plain;
+        ClusterSpec spec = needsClocks && system.areContainers() ? plain.withClocks() : plain;
         begin(loop -> AttachedCluster.create(spec.allowing(allowed), loop)).faults(faults);
         return this;
     }

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.docker.ContainerEngine;
+import dev.ordeal.nemesis.docker.EngineCalls;
 import dev.ordeal.nemesis.docker.InContainers;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached;
@@ -35,10 +36,15 @@ final class OwnNodes implements Attached, InContainers {
         return Objects.requireNonNull(nodes.get(id));
     }
 
+    boolean areContainers() {
+        return !nodes.isEmpty()
+                && nodes.values().stream().allMatch(ContainerNode.class::isInstance);
+    }
+
     @Override
-    public Optional<ContainerEngine> engine() {
-        return nodes.values().stream().allMatch(ContainerNode.class::isInstance)
-                ? nodes.values().stream().findFirst().map(node -> ((ContainerNode) node).engine())
+    public Optional<ContainerEngine> engine(EngineCalls calls) {
+        return areContainers()
+                ? Optional.of(((ContainerNode) node(nodes.firstKey())).engine(calls))
                 : Optional.empty();
     }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.systems.fetch;
 
 import dev.ordeal.nemesis.cluster.Command;
+import dev.ordeal.nemesis.cluster.Deadline;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /// Finds and runs programs of this machine.
 public final class Commands {
@@ -60,6 +60,8 @@ public final class Commands {
             return run(Command.detached(command), folder, limit);
         } catch (Failed e) {
             throw new Failed(command, e.exitCode, e.lastWords);
+        } catch (Deadline.Exceeded e) {
+            throw exceeded(command, limit);
         }
     }
 
@@ -118,13 +120,17 @@ public final class Commands {
         }
     }
 
+    private static Deadline.Exceeded exceeded(List<String> command, Duration limit) {
+        return new Deadline.Exceeded(
+                "%s did not end within %s s: it must not wait for anything, such as a password"
+                        .formatted(String.join(" ", command), limit.toMillis() / 1e3));
+    }
+
     private static void awaitEnd(Process process, List<String> command, Duration limit)
             throws IOException {
         try {
-            if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IOException(
-                        "%s did not end within %s s: it must not wait for anything, such as a password"
-                                .formatted(String.join(" ", command), limit.toMillis() / 1e3));
+            if (!Deadline.after(limit).await(process::waitFor)) {
+                throw exceeded(command, limit);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -244,11 +244,24 @@ public final class EngineProject {
         return command;
     }
 
-    /// If this fails, the watchdog tries again when the tool ends.
+    /// Leaves the removal to the watchdog, which waits for the engine.
+    public void abandon() {
+        Watchdog started = watchdog;
+        if (started != null) {
+            started.handOver();
+        }
+    }
+
+    /// If this fails, the watchdog keeps trying.
     public void remove() throws IOException {
         Watchdog started = watchdog;
         if (started != null) {
-            resources.remove();
+            try {
+                resources.remove();
+            } catch (IOException e) {
+                started.handOver();
+                throw e;
+            }
             started.close();
         }
     }

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,9 +32,6 @@ public record ProjectResources(String name) {
                     List.of("network ls", "network rm"),
                     List.of("volume ls", "volume rm"));
 
-    /// The engine may still carry out a request after its client was killed, and removes nothing twice at a time.
-    private static final int ROUNDS = 3;
-
     static ProjectResources withNewName() {
         byte[] random = new byte[6];
         new SecureRandom().nextBytes(random);
@@ -47,14 +43,10 @@ public record ProjectResources(String name) {
         Watchdog.awaitEndOfTool();
         ProjectResources project = new ProjectResources(arguments[0]);
         project.killCompose();
-        for (int round = 0; round < ROUNDS; round++) {
-            try {
-                project.remove();
-            } catch (IOException e) {
-                // The next round or the next run tries again.
-            }
-            LockSupport.parkNanos(1_000_000_000);
-        }
+        Watchdog.repeat(() -> {
+            project.remove();
+            return project;
+        });
     }
 
     /// Compose outlives a killed tool, and would go on creating containers.
@@ -94,7 +86,8 @@ public record ProjectResources(String name) {
 
     /// The projects of runs whose tool and watchdog were both killed, as by a reboot.
     public static List<ProjectResources> orphans() throws IOException {
-        List<String> keys = List.of(LABEL, OwnerLabels.TOOL, OwnerLabels.PROCESS_SPACE);
+        List<String> keys =
+                List.of(LABEL, OwnerLabels.TOOL, OwnerLabels.PROCESS_SPACE, OwnerLabels.TOOL_START);
         String format =
                 keys.stream()
                         .map("{{.Label \"%s\"}}"::formatted)
@@ -105,7 +98,13 @@ public record ProjectResources(String name) {
                 String[] values = line.split("\\|", -1);
                 if (NAME.matcher(values[0]).matches()
                         && OwnerLabels.isOrphan(
-                                Map.of(keys.get(1), values[1], keys.get(2), values[2]))) {
+                                Map.of(
+                                        keys.get(1),
+                                        values[1],
+                                        keys.get(2),
+                                        values[2],
+                                        keys.get(3),
+                                        values[3]))) {
                     names.add(values[0]);
                 }
             }

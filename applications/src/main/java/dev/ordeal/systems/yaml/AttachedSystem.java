@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.docker.ContainerEngine;
 import dev.ordeal.nemesis.docker.ContainerMounts.Mount;
+import dev.ordeal.nemesis.docker.EngineCalls;
 import dev.ordeal.nemesis.docker.InContainers;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached;
@@ -81,8 +82,10 @@ class AttachedSystem extends YamlSystem implements Attached, InContainers {
     }
 
     @Override
-    public Optional<ContainerEngine> engine() {
-        return nodes.areContainers() ? Optional.of(ContainerEngine.ofCommand()) : Optional.empty();
+    public Optional<ContainerEngine> engine(EngineCalls calls) {
+        return nodes.areContainers()
+                ? Optional.of(ContainerEngine.ofCommand(calls))
+                : Optional.empty();
     }
 
     @Override
@@ -115,6 +118,11 @@ class AttachedSystem extends YamlSystem implements Attached, InContainers {
     @Override
     public void end() throws IOException {
         nodes.end();
+    }
+
+    @Override
+    public void abandon() {
+        nodes.abandon();
     }
 
     @Override
@@ -273,7 +281,12 @@ class AttachedSystem extends YamlSystem implements Attached, InContainers {
         try {
             return run("state", node).replaceFirst("(?s)^([1-9][0-9]*)\\b.*", RUNNING + " $1");
         } catch (Commands.Failed e) {
-            if (startedAt.containsKey(node) && e.isAnswer()) {
+            // Any other failure of the engine says nothing about the node.
+            boolean isAnswer =
+                    nodes.asksEngineForState()
+                            ? e.lastWords().matches("(?i).*no such (object|container).*")
+                            : e.isAnswer();
+            if (startedAt.containsKey(node) && isAnswer) {
                 return "down";
             }
             throw e;

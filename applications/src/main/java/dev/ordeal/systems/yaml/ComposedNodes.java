@@ -106,6 +106,14 @@ final class ComposedNodes extends ForeignNodes {
         }
     }
 
+    @Override
+    void abandon() {
+        EngineProject started = project;
+        if (started != null) {
+            started.abandon();
+        }
+    }
+
     /// The first container of a service.
     ///
     /// @param options of `docker ps`

@@ -2,6 +2,7 @@ package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Command;
+import dev.ordeal.nemesis.cluster.Deadline;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.systems.fetch.Commands;
 import java.io.IOException;
@@ -18,12 +19,15 @@ import java.util.function.Consumer;
 
 /// Nodes that Ordeal does not start, with the commands that inject faults into them and lift these.
 abstract class ForeignNodes {
-    private static final Duration LIMIT = Duration.ofMinutes(1);
+    private static final Duration LIMIT = Deadline.LIMIT;
 
     /// `stop` waits for the grace period of the node.
     private static final Duration STOP_LIMIT = Duration.ofHours(1);
 
     static final List<String> DOCKER_START = List.of("docker", "start", "{container}");
+
+    private static final List<String> DOCKER_STATE =
+            inspect("{{.State.Status}} {{.State.StartedAt}}");
 
     final Path here;
 
@@ -52,6 +56,9 @@ abstract class ForeignNodes {
     }
 
     void end() throws IOException {}
+
+    /// See [dev.ordeal.nemesis.system.Attached#abandon].
+    abstract void abandon();
 
     /// What the user's programs on this machine need in their environment to reach these nodes.
     Map<String, String> hostVariables() {
@@ -95,6 +102,11 @@ abstract class ForeignNodes {
         return areContainers;
     }
 
+    /// Whether the command `state` is ours, which asks the engine.
+    final boolean asksEngineForState() {
+        return DOCKER_STATE.equals(commands.get("state"));
+    }
+
     /// Adds the commands for containers. Their links and clocks need none.
     final void useDocker() {
         areContainers = true;
@@ -104,7 +116,7 @@ abstract class ForeignNodes {
         commands.put("pause", List.of("docker", "pause", "{container}"));
         commands.put("resume", List.of("docker", "unpause", "{container}"));
         commands.put("log", List.of("docker", "logs", "--since", "{began}", "{container}"));
-        commands.put("state", inspect("{{.State.Status}} {{.State.StartedAt}}"));
+        commands.put("state", DOCKER_STATE);
         commands.put(
                 "exit",
                 inspect(

@@ -92,6 +92,14 @@ public final class PendingHeals {
         Files.move(Files.write(newFile(), JSON.writeValueAsBytes(commands)), file, ATOMIC_MOVE);
     }
 
+    /// The run cannot heal its faults, so the watchdog tries that now.
+    synchronized void handOver() {
+        if (watch != null) {
+            watch.watchdog.handOver();
+            watch = null;
+        }
+    }
+
     /// The run has healed what it could.
     synchronized void dismiss() throws IOException {
         commands.clear();

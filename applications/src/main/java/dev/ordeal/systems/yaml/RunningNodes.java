@@ -126,6 +126,11 @@ final class RunningNodes extends ForeignNodes {
         heals.dismiss();
     }
 
+    @Override
+    void abandon() {
+        heals.handOver();
+    }
+
     /// An engine in a virtual machine has a clock of its own.
     @Override
     Instant now() {

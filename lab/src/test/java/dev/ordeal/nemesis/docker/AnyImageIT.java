@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Command;
 import dev.ordeal.nemesis.cluster.EventLoop;
+import dev.ordeal.nemesis.cluster.Incidents;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.fault.FileDamage;
@@ -233,10 +234,11 @@ final class AnyImageIT {
         var config = DefaultDockerClientConfig.createDefaultConfigBuilder().build();
         return new ContainerFaults(
                 engine.equals("command")
-                        ? ContainerEngine.ofCommand()
-                        : ContainerEngine.of(LabelledResources.client(config)),
+                        ? ContainerEngine.ofCommand(new EngineCalls(new Incidents()))
+                        : ContainerEngine.of(
+                                LabelledResources.client(config), new EngineCalls(new Incidents())),
                 directory,
-                node -> true);
+                new Incidents());
     }
 
     private static LinkTrouble strongest(Impairment impairment) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Command;
+import dev.ordeal.nemesis.cluster.Incidents;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -80,7 +81,11 @@ final class ContainerLinksIT {
 
     @BeforeEach
     void startHelpers(@TempDir Path directory) {
-        faults = new ContainerFaults(ContainerEngine.ofCommand(), directory, node -> true);
+        faults =
+                new ContainerFaults(
+                        ContainerEngine.ofCommand(new EngineCalls(new Incidents())),
+                        directory,
+                        new Incidents());
         faults.started(LINK.from(), CONTAINERS.getFirst());
         faults.started(LINK.to(), CONTAINERS.getLast());
     }

@@ -7,11 +7,14 @@ import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.cluster.Incidents;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.cluster.PublishedHost;
+import dev.ordeal.nemesis.docker.ContainerEngine;
 import dev.ordeal.nemesis.docker.ContainerFaults;
 import dev.ordeal.nemesis.docker.ContainerFiles;
+import dev.ordeal.nemesis.docker.EngineCalls;
 import dev.ordeal.nemesis.docker.InContainers;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.Attached;
@@ -21,6 +24,7 @@ import dev.ordeal.nemesis.system.WallClocks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,11 +47,10 @@ final class AttachedHost extends PublishedHost<String> {
     private static final long LOG_NANOS = 5_000_000_000L;
     private static final String AFTER_LINE_BREAK = "(?<=\n)";
 
-    private interface Action {
-        void run() throws IOException;
-    }
-
     private final Attached system;
+    private final Incidents incidents = new Incidents();
+    private final EngineCalls calls = new EngineCalls(incidents);
+    private final AttachedCommands commands;
     private final SortedSet<Link> cut = new TreeSet<>();
     private final Map<NodeId, Long> fetchedNanos = new ConcurrentHashMap<>();
 
@@ -55,6 +58,8 @@ final class AttachedHost extends PublishedHost<String> {
     private final Map<NodeId, String> lastLogs = new ConcurrentHashMap<>();
 
     /// Null unless the nodes are containers.
+    private final @Nullable ContainerEngine engine;
+
     private final @Nullable ContainerFaults containers;
 
     /// The same, unless the system cuts links itself.
@@ -67,27 +72,22 @@ final class AttachedHost extends PublishedHost<String> {
         this.system = system;
         Optional<InContainers> inContainers =
                 system instanceof InContainers own ? Optional.of(own) : Optional.empty();
+        engine = inContainers.flatMap(own -> own.engine(calls)).orElse(null);
         containers =
-                inContainers
-                        .flatMap(InContainers::engine)
-                        .map(engine ->
-                                new ContainerFaults(
-                                        engine, spec.directory(), node -> life(node) != Life.DEAD))
-                        .orElse(null);
+                engine == null ? null : new ContainerFaults(engine, spec.directory(), incidents);
+        commands = new AttachedCommands(incidents, engine == null ? null : calls);
         network =
                 inContainers.filter(InContainers::cutsLinksItself).isPresent() ? null : containers;
     }
 
-    private static <T> T ask(ClusterException.Work<T> answer) {
-        try {
-            return answer.result();
-        } catch (IOException e) {
-            throw failure(e);
-        }
+    @Override
+    public Optional<Incidents> incidents() {
+        return Optional.of(incidents);
     }
 
-    private static ClusterException failure(IOException e) {
-        return new ClusterException(String.valueOf(e.getMessage()), e);
+    @Override
+    public void hurry() {
+        calls.hurry();
     }
 
     @Override
@@ -98,7 +98,11 @@ final class AttachedHost extends PublishedHost<String> {
         if (whyNoClocks.isPresent()) {
             throw new ClusterException(whyNoClocks.get());
         }
-        act(() -> system.begin(spec.notes()));
+        try {
+            system.begin(spec.notes());
+        } catch (IOException e) {
+            throw new ClusterException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     @Override
@@ -118,7 +122,7 @@ final class AttachedHost extends PublishedHost<String> {
 
     /// A restarted container may have other addresses.
     private void locate(NodeId node) {
-        published.put(node, ask(() -> system.addresses(node)));
+        published.put(node, commands.ask("port", () -> system.addresses(node)));
     }
 
     /// A container loses its helper when it ends. One that exits right after its start has neither addresses nor a helper, and is left to
@@ -130,7 +134,8 @@ final class AttachedHost extends PublishedHost<String> {
             locate(node);
             started.put(node, startedAt);
             if (containers != null) {
-                String container = ask(() -> ((InContainers) system).container(node));
+                String container =
+                        commands.ask("ps", () -> ((InContainers) system).container(node));
                 containers.started(node, container);
             }
         } catch (ClusterException e) {
@@ -146,8 +151,31 @@ final class AttachedHost extends PublishedHost<String> {
         if (system.startedAt(node).equals(started.get(node))) {
             return false;
         }
+        requireOwnEnd(node);
         noteStart(node);
         return true;
+    }
+
+    @Override
+    public void requireOwnEnd(NodeId node) {
+        if (containers != null) {
+            containers.requireOwnEnd(node);
+        }
+    }
+
+    @Override
+    public void requireNotPaused(NodeId node) {
+        if (containers != null && life(node) == Life.PAUSED) {
+            throw containers.failPaused(node);
+        }
+    }
+
+    @Override
+    public Life recentLife(NodeId node) {
+        if (containers != null) {
+            containers.repairHelper(node);
+        }
+        return life(node);
     }
 
     /// At the first start the node already runs, and later if something else has started it.
@@ -161,7 +189,7 @@ final class AttachedHost extends PublishedHost<String> {
             throw new ClusterException(
                     "%s of %s is not running: start it first".formatted(node, system.name()));
         }
-        act(() -> system.start(node));
+        act("start", () -> system.start(node));
         noteStart(node);
         for (Link link : List.copyOf(cut)) {
             if (link.touches(node)) {
@@ -182,23 +210,18 @@ final class AttachedHost extends PublishedHost<String> {
 
     /// A dead container has no network: its links are cut when it starts again.
     private void cut(Link link) {
-        act(() -> system.cut(link), link.from(), link.to());
+        act("cut", () -> system.cut(link), link.from(), link.to());
     }
 
     /// The receiver cuts a link, and a dead container has lost its cuts.
     private void open(Link link) {
-        act(() -> system.open(link), link.to());
+        act("open", () -> system.open(link), link.to());
     }
 
     /// This may fail if one of the nodes has ended. If that ended by itself, the probe will show it.
-    private void act(Action action, NodeId... nodes) {
-        try {
-            action.run();
-        } catch (IOException e) {
-            if (Stream.of(nodes).noneMatch(node -> life(node) == Life.DEAD)) {
-                throw failure(e);
-            }
-        }
+    private void act(String verb, AttachedCommands.Action action, NodeId... nodes) {
+        commands.change(
+                verb, action, () -> Stream.of(nodes).anyMatch(node -> life(node) == Life.DEAD));
     }
 
     @Override
@@ -206,7 +229,7 @@ final class AttachedHost extends PublishedHost<String> {
         // A second end may be an error for the user's command, but it keeps an engine from
         // restarting a container.
         if (life(node) != Life.DEAD || system.removesItsNodes()) {
-            act(() -> system.kill(node), node);
+            act("kill", () -> system.kill(node), node);
         }
     }
 
@@ -216,18 +239,18 @@ final class AttachedHost extends PublishedHost<String> {
 
     @Override
     public void pause(NodeId node) {
-        act(() -> system.pause(node), node);
+        act("pause", () -> system.pause(node), node);
     }
 
     @Override
     public void resume(NodeId node) {
-        act(() -> system.resume(node), node);
+        act("resume", () -> system.resume(node), node);
     }
 
     private ContainerFiles filesOf(NodeId node, String directory) throws IOException {
         InContainers own = (InContainers) system;
         return new ContainerFiles(
-                own.engine().orElseThrow(), own.container(node), directory, own.mounts(node));
+                Objects.requireNonNull(engine), own.container(node), directory, own.mounts(node));
     }
 
     /// Only the directories of its patterns are copied out of the container.
@@ -265,7 +288,7 @@ final class AttachedHost extends PublishedHost<String> {
 
     @Override
     public void overwrite(NodeId node, String file, byte[] bytes) {
-        act(() -> filesOf(node, directoryOf(file)).write(nameOf(file), bytes));
+        act("cp", () -> filesOf(node, directoryOf(file)).write(nameOf(file), bytes));
     }
 
     @Override
@@ -327,7 +350,7 @@ final class AttachedHost extends PublishedHost<String> {
 
     @Override
     public Life life(NodeId node) {
-        return switch (ask(() -> system.state(node))) {
+        return switch (commands.ask("state", () -> system.state(node))) {
             case RUNNING -> Life.RUNNING;
             case PAUSED -> Life.PAUSED;
             case DOWN -> Life.DEAD;
@@ -336,7 +359,7 @@ final class AttachedHost extends PublishedHost<String> {
 
     @Override
     public String exit(NodeId node) {
-        return ask(() -> system.exit(node));
+        return commands.ask("exit", () -> system.exit(node));
     }
 
     /// Appends what is new to the file that nodes write themselves when Ordeal starts them.
@@ -348,14 +371,14 @@ final class AttachedHost extends PublishedHost<String> {
             return;
         }
         fetchedNanos.put(node, now);
-        act(() -> {
-            String log = system.log(node);
-            if (!log.isEmpty()) {
-                String added = newPart(lastLogs.getOrDefault(node, ""), log);
-                Files.writeString(directory(node).resolve("node.log"), added, CREATE, APPEND);
-                lastLogs.put(node, log);
-            }
-        });
+        String log = commands.ask("log", () -> system.log(node));
+        if (!log.isEmpty()) {
+            String added = newPart(lastLogs.getOrDefault(node, ""), log);
+            Path file = directory(node).resolve("node.log");
+            ClusterException.attempt(
+                    "write " + file, () -> Files.writeString(file, added, CREATE, APPEND));
+            lastLogs.put(node, log);
+        }
     }
 
     /// Mostly a log only grows. But it may also be rotated, begin anew with its node, or come from `tail`.
@@ -416,16 +439,31 @@ final class AttachedHost extends PublishedHost<String> {
             return;
         }
         List<RuntimeException> failures = new ArrayList<>();
+        boolean canHeal = calls.isUsable();
         if (containers != null) {
             attempt(failures, containers::close);
         }
-        if (!system.removesItsNodes()) {
+        if (canHeal && !system.removesItsNodes()) {
             List.copyOf(cut).forEach(link -> attempt(failures, () -> open(link)));
             published.keySet().forEach(node -> attempt(failures, () -> revive(node)));
         }
-        attempt(failures, () -> act(system::end));
+        attempt(failures, this::end);
         if (!failures.isEmpty()) {
             throw failures.getFirst();
+        }
+    }
+
+    /// Ends the system, or leaves that to its watchdog if the engine is lost.
+    private void end() {
+        if (!calls.isUsable()) {
+            system.abandon();
+            throw new ClusterException(
+                    "the Docker engine does not answer, so a watchdog cleans up when it does");
+        }
+        try {
+            system.end();
+        } catch (IOException e) {
+            throw new ClusterException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -434,7 +472,7 @@ final class AttachedHost extends PublishedHost<String> {
         if (life == Life.PAUSED) {
             resume(node);
         } else if (life == Life.DEAD && whyNot(Control.KILL).isEmpty()) {
-            act(() -> system.start(node));
+            act("start", () -> system.start(node));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.cluster;
 
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.history.Incident;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
@@ -52,6 +53,15 @@ public interface Cluster extends AutoCloseable {
 
     /// Creates the nodes and waits until each one is ready; a leader is not necessary yet. Called once.
     CompletableFuture<Void> start();
+
+    /// Passes each failure of the environment to `listener`, with times of the scheduler. If it ends the run, that happens before any
+    /// future fails because of it.
+    @Internal
+    default void onIncident(Consumer<Incident> listener) {}
+
+    /// Shortens the deadlines of all calls to the outside to seconds, because the user is waiting for the end. Any thread may call it.
+    @Internal
+    default void hurry() {}
 
     /// Lines to append to the message if the started nodes do not answer, each after [ClusterException#DETAIL].
     default String explainStart() {

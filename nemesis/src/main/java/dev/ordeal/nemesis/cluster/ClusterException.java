@@ -1,11 +1,22 @@
 package dev.ordeal.nemesis.cluster;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.NodeId;
 import java.io.IOException;
 
 /// Reports a broken environment: Docker is down, a port is in use. The message is one line for the user, and says what to do.
 public sealed class ClusterException extends RuntimeException
-        permits ClusterException.ProgramFailed, OldVersionException {
+        permits ClusterException.EnvironmentFailed,
+                ClusterException.ProgramFailed,
+                OldVersionException {
+    /// The Docker engine or another part of the environment has failed, so the same run may succeed later.
+    @Internal
+    public static final class EnvironmentFailed extends ClusterException {
+        public EnvironmentFailed(String message) {
+            super(message);
+        }
+    }
+
     /// The program of a node was started and does not serve, or that of a job has failed. In an upgrade, that is a finding.
     public static final class ProgramFailed extends ClusterException {
         public final String machine;

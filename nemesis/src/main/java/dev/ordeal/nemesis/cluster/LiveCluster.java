@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.cluster;
 
+import dev.ordeal.checker.history.Incident;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
@@ -220,6 +221,7 @@ public final class LiveCluster implements Cluster {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         throw new CompletionException(
                 cause instanceof ClusterException
+                                && !(cause instanceof ClusterException.EnvironmentFailed)
                                 && !(cause instanceof OldVersionException)
                                 && !explainStart().isEmpty()
                         ? new ClusterException(cause.getMessage() + explainStart(), cause)
@@ -437,13 +439,36 @@ public final class LiveCluster implements Cluster {
 
     @Override
     public CompletableFuture<Void> lookAtNodes() {
+        List<NodeId> running = nodes().stream().filter(lives::isRunning).toList();
         return workers.await(() -> {
-            watch.settle();
+            try {
+                running.forEach(host::requireNotPaused);
+                watch.settle();
+            } catch (ClusterException e) {
+                String why = "the nodes could not be checked at the end: " + e.getMessage();
+                host.incidents()
+                        .ifPresent(incidents ->
+                                incidents.report(
+                                        Incident.Kind.CONTROL_LOST, System.nanoTime(), why));
+                throw e;
+            }
             if (!containers.isEmpty()) {
                 containers.awaitRecovery();
                 watch.settle();
             }
         });
+    }
+
+    @Override
+    public void onIncident(Consumer<Incident> listener) {
+        Consumer<Incident> onScheduler =
+                incident -> scheduler.after(0, () -> listener.accept(incident));
+        host.incidents().ifPresent(incidents -> incidents.onIncident(onScheduler));
+    }
+
+    @Override
+    public void hurry() {
+        host.hurry();
     }
 
     @Override

@@ -149,6 +149,20 @@ public interface NodeHost extends Shells, AutoCloseable {
         return "it no longer runs";
     }
 
+    /// Throws [ClusterException.EnvironmentFailed] if a node that should run was ended by somebody else. Called when it is found dead.
+    default void requireOwnEnd(NodeId node) {}
+
+    /// Throws [ClusterException.EnvironmentFailed] if somebody else has left the node paused. Called at the end of the run.
+    default void requireNotPaused(NodeId node) {}
+
+    /// Where it reports failures of its environment; empty if it depends on no engine and no commands.
+    default Optional<Incidents> incidents() {
+        return Optional.empty();
+    }
+
+    /// See [Cluster#hurry].
+    default void hurry() {}
+
     /// Brings `node.log` up to date, if the node does not write it itself. Unless `all` lines are needed, it may be seconds old.
     default void fetchLog(NodeId node, boolean all) {}
 

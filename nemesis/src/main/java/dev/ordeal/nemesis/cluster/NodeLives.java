@@ -386,7 +386,14 @@ final class NodeLives {
     void end(NodeId node, Consumer<NodeId> how) {
         if (driven.containsKey(node) && !spec.isAbsent(node) && !damage.lost().contains(node)) {
             expectEnd(node);
-            how.accept(node);
+            try {
+                how.accept(node);
+            } catch (ClusterException e) {
+                if (isRunning(node)) {
+                    watch.of(node).started(); // It may have survived, and must not crash unseen.
+                }
+                throw e;
+            }
             driven.put(node, Life.DEAD);
             if (stopping.remove(node)) {
                 watch.of(node).noExcuse(STOPPING);

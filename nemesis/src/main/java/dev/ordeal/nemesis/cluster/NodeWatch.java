@@ -157,8 +157,8 @@ final class NodeWatch implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (RuntimeException e) {
-                // The engine or a command of the user failed once. The next look catches up, and
-                // the last one must not fail.
+                // The engine or a command of the user failed. The next look catches up, unless the
+                // host has reported an incident that ends the run.
                 org.slf4j.LoggerFactory.getLogger(NodeWatch.class).debug("nodes not watched", e);
             }
         }
@@ -343,6 +343,9 @@ final class NodeWatch implements AutoCloseable {
                 now = wholeLog ? host.life(node) : host.recentLife(node);
             }
             boolean dead = running && !ended && now == Life.DEAD;
+            if (dead) {
+                host.requireOwnEnd(node);
+            }
             boolean back = running && now == Life.RUNNING && host.cameBack(node);
             if (!dead && !back) {
                 report(failure -> System.nanoTime() - failure.nanos > TO_END_NANOS);

@@ -3,13 +3,18 @@ package dev.ordeal.nemesis.cluster;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /// A small process that waits for the end of this one, and then cleans up. It reads from a pipe whose only writer is this process, and
 /// which the operating system closes even after SIGKILL. It ignores Ctrl-C.
 public final class Watchdog implements AutoCloseable {
     private static final int ALL_CLEAN = 'x';
+    private static final int ROUNDS = 3;
+    private static final long PAUSE_NANOS = 1_000_000_000;
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final Process process;
 
@@ -67,6 +72,30 @@ public final class Watchdog implements AutoCloseable {
             }
         } catch (IOException e) {
             // This counts as the end of the tool.
+        }
+    }
+
+    /// Lets the watchdog clean up now, because the tool could not.
+    public void handOver() {
+        try {
+            process.getOutputStream().close();
+        } catch (IOException e) {
+            // It has already ended.
+        }
+    }
+
+    /// Called in the watchdog. Repeats a clean-up until it has succeeded several times, since the engine may still carry out the
+    /// tool's last requests. It gives up after minutes, which is enough for an engine to restart, and leaves the rest to the next run.
+    public static void repeat(ClusterException.Work<?> cleanUp) {
+        long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+        for (int successes = 0; successes < ROUNDS && System.nanoTime() < deadlineNanos; ) {
+            try {
+                var unused = cleanUp.result();
+                successes++;
+            } catch (IOException | RuntimeException e) {
+                LockSupport.parkNanos(PAUSE_NANOS);
+            }
+            LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
 

@@ -1,8 +1,13 @@
 package dev.ordeal.nemesis.docker;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Command;
+import dev.ordeal.nemesis.cluster.LocalShell;
 import dev.ordeal.nemesis.helper.HelperProcess;
 import dev.ordeal.nemesis.helper.HelperProgram;
+import dev.ordeal.nemesis.system.Shell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
@@ -10,6 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,18 +25,41 @@ import java.util.stream.Stream;
 
 /// The engine that the command `docker` reaches.
 final class CommandEngine implements ContainerEngine {
-    private static Command docker(String... words) throws IOException {
-        List<String> command = Stream.concat(Stream.of("docker"), Stream.of(words)).toList();
-        return Command.run(new ProcessBuilder(Command.detached(command)));
+    /// Leaves the deadline to [EngineCalls].
+    private static final Duration UNLIMITED = Duration.ofDays(1);
+
+    private final EngineCalls calls;
+
+    CommandEngine(EngineCalls calls) {
+        this.calls = calls;
+        calls.pingWith(() ->
+                run("version", List.of("docker", "version", "--format", "{{.Server.Version}}")));
     }
 
-    /// The last line of the output, since warnings may come first.
-    private static String result(String... words) throws IOException {
-        Command command = docker(words);
-        if (!command.succeeded()) {
-            throw new IOException("docker " + words[0] + " failed: " + command.said());
+    /// Returns the standard output of a command.
+    private static String run(String name, List<String> command) throws IOException {
+        Path output = Files.createTempFile("ordeal-output-", ".txt");
+        try {
+            // A shell returns only the tail of an output, and a list of events is long.
+            List<String> redirected =
+                    new ArrayList<>(
+                            List.of("/bin/sh", "-c", "exec \"$@\" > \"$0\"", output.toString()));
+            redirected.addAll(command);
+            Shell.Exit exit =
+                    LocalShell.PLAIN.run(
+                            new Shell.Job(redirected, Map.of(), Path.of("/")), UNLIMITED);
+            if (exit.code() != 0) {
+                throw new IOException("docker " + name + " failed: " + exit.errors().strip());
+            }
+            return new String(Files.readAllBytes(output), StandardCharsets.UTF_8).strip();
+        } finally {
+            Files.delete(output);
         }
-        return command.said().substring(command.said().lastIndexOf('\n') + 1);
+    }
+
+    private String result(String... words) throws IOException {
+        List<String> command = Stream.concat(Stream.of("docker"), Stream.of(words)).toList();
+        return calls.repeating(words[0], () -> run(words[0], command));
     }
 
     @Override
@@ -39,7 +69,7 @@ final class CommandEngine implements ContainerEngine {
 
     @Override
     public void makeImage(String name, HelperProgram helper) throws IOException {
-        if (docker("image", "inspect", name).succeeded()) {
+        if (!result("images", "--quiet", name).isEmpty()) {
             return;
         }
         Path file = Files.createTempFile("ordeal-helper", ".tar");
@@ -53,21 +83,59 @@ final class CommandEngine implements ContainerEngine {
     @Override
     public Inspection inspect(String container) throws IOException {
         String format =
-                "{{.HostConfig.PidMode}}|{{.HostConfig.NetworkMode}}"
+                "{{.HostConfig.PidMode}}|{{.HostConfig.NetworkMode}}|{{.Id}}|{{.State.Running}}"
+                        + "|{{.State.Paused}}|{{.State.StartedAt}}|{{.State.OOMKilled}}|{{.HostConfig.Memory}}"
                         + "{{range $name, $network := .NetworkSettings.Networks}}|{{$name}}"
                         + "|{{$network.IPAddress}}|{{$network.GlobalIPv6Address}}{{end}}";
         // Docker 29 has words for a missing address.
-        String[] fields =
-                result("inspect", "--format", format, container)
-                        .replace("invalid IP", "")
-                        .split("\\|", -1);
+        String[] fields = inspect(container, format).replace("invalid IP", "").split("\\|", -1);
         Map<String, String> ipv4 = new TreeMap<>();
         Map<String, String> ipv6 = new TreeMap<>();
-        for (int i = 2; i + 2 < fields.length; i += 3) {
+        for (int i = 8; i + 2 < fields.length; i += 3) {
             ipv4.put(fields[i], fields[i + 1]);
             ipv6.put(fields[i], fields[i + 2]);
         }
-        return Inspection.of(fields[0], fields[1], ipv4, ipv6);
+        State state =
+                new State(
+                        fields[2],
+                        Boolean.parseBoolean(fields[3]),
+                        Boolean.parseBoolean(fields[4]),
+                        ContainerEngine.parseTime(fields[5]),
+                        Boolean.parseBoolean(fields[6]),
+                        !fields[7].equals("0"));
+        return Inspection.of(state, fields[0], fields[1], ipv4, ipv6);
+    }
+
+    private String inspect(String container, String format) throws IOException {
+        try {
+            return result("inspect", "--format", format, container);
+        } catch (IOException e) {
+            throw EngineCalls.describe(e).matches("(?i).*no such (object|container).*")
+                    ? new NoSuchContainer(container)
+                    : e;
+        }
+    }
+
+    @Override
+    public EventLog events(Instant since) throws IOException {
+        Instant now = ContainerEngine.parseTime(result("info", "--format", "{{.SystemTime}}"));
+        String lines =
+                result(
+                        "events",
+                        "--since=" + ContainerEngine.formatTime(since),
+                        "--until=" + ContainerEngine.formatTime(now),
+                        "--format={{json .}}");
+        List<Event> events = new ArrayList<>();
+        for (String line : lines.lines().toList()) {
+            JsonNode event = new ObjectMapper().readTree(line);
+            events.add(
+                    new Event(
+                            Instant.EPOCH.plusNanos(event.path("timeNano").asLong()),
+                            event.at("/Actor/ID").asText(),
+                            event.path("Action").asText(),
+                            event.at("/Actor/Attributes/signal").asText()));
+        }
+        return new EventLog(events, now);
     }
 
     @Override
@@ -93,13 +161,19 @@ final class CommandEngine implements ContainerEngine {
                                         List.of("docker", "cp", container + ":" + path, "-")))
                         .start();
         PushbackInputStream archive =
-                new PushbackInputStream(copy.getInputStream()) {
+                new PushbackInputStream(calls.guard("cp", copy.getInputStream())) {
                     @Override
                     public void close() {
                         copy.destroyForcibly();
                     }
                 };
-        int first = archive.read();
+        int first;
+        try {
+            first = archive.read();
+        } catch (ClusterException e) {
+            archive.close();
+            throw e;
+        }
         if (first >= 0) {
             archive.unread(first);
             return archive;
@@ -118,21 +192,17 @@ final class CommandEngine implements ContainerEngine {
     @Override
     public void copyTo(String container, String directory, byte[] archive) throws IOException {
         Path file = Files.write(Files.createTempFile("ordeal-copy", ".tar"), archive);
+        List<String> command =
+                List.of(
+                        "/bin/sh",
+                        "-c",
+                        "docker cp - \"$0\" < \"$1\"",
+                        container + ":" + directory,
+                        file.toString());
         try {
-            Command copy =
-                    withFile("docker cp - \"$1\" < \"$2\"", container + ":" + directory, file);
-            if (!copy.succeeded()) {
-                throw new IOException("docker cp failed: " + copy.said());
-            }
+            var unused = calls.repeating("cp", () -> run("cp", command));
         } finally {
             Files.delete(file);
         }
-    }
-
-    private static Command withFile(String script, String place, Path file) throws IOException {
-        return Command.run(
-                new ProcessBuilder(
-                        Command.detached(
-                                List.of("/bin/sh", "-c", script, "sh", place, file.toString()))));
     }
 }

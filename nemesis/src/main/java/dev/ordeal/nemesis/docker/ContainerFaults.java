@@ -1,12 +1,16 @@
 package dev.ordeal.nemesis.docker;
 
+import dev.ordeal.checker.history.Incident.Kind;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.Deadline;
+import dev.ordeal.nemesis.cluster.Incidents;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.docker.ContainerAddresses.Destination;
 import dev.ordeal.nemesis.docker.ContainerEngine.HelperContainer;
 import dev.ordeal.nemesis.docker.ContainerEngine.Inspection;
+import dev.ordeal.nemesis.docker.ContainerEngine.State;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.helper.HelperProcess;
 import dev.ordeal.nemesis.helper.ShiftedClocks;
@@ -22,14 +26,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Injects network and clock faults into containers, whatever their images contain. After each start of a node, a helper container joins
 /// its PID and network namespaces, and ends with it. The helper of the sender cuts a link, delays its packets, or drops some of them.
+/// A helper that breaks while its node keeps running is replaced.
 public final class ContainerFaults implements AutoCloseable {
     public static final Set<Control> IMPAIRMENTS = Set.of(Control.DELAY, Control.LOSE);
 
@@ -42,9 +48,20 @@ public final class ContainerFaults implements AutoCloseable {
     /// The time for packets to arrive after their delay.
     private static final long MARGIN_NANOS = 20_000_000;
 
+    /// How long a node may be without a helper. A busy engine takes seconds to notice that the node has ended along with it.
+    private static final Duration HELPER_PATIENCE = Deadline.LIMIT.dividedBy(3);
+
+    private static final long RETRY_NANOS = 200_000_000;
+
+    /// The age of an event is known only up to the time that the engine took to list it.
+    private static final long AGE_MARGIN_NANOS = 1_000_000_000;
+
+    /// The attempts for a node that never had a helper, and perhaps cannot have one.
+    private static final int FIRST_ATTEMPTS = 2;
+
     private final ContainerEngine engine;
     private final Map<String, String> labels;
-    private final Predicate<NodeId> isAlive;
+    private final Incidents incidents;
     private final ShiftedClocks clocks = new ShiftedClocks();
     private final Map<NodeId, Node> nodes = new ConcurrentSkipListMap<>();
     private final AtomicInteger nodeCount = new AtomicInteger();
@@ -71,6 +88,13 @@ public final class ContainerFaults implements AutoCloseable {
 
         final SentTraffic traffic = new SentTraffic();
 
+        /// Its container when it was last started; null if that could not be inspected.
+        volatile @Nullable State started;
+
+        /// Whether its container is known to have ended since.
+        volatile boolean isDown;
+
+        volatile boolean hadHelper;
         volatile @Nullable HelperProcess helper;
         volatile int probePort;
 
@@ -81,15 +105,14 @@ public final class ContainerFaults implements AutoCloseable {
         String links = "";
     }
 
-    /// @param isAlive asks the engine whether a node runs or is paused
-    public ContainerFaults(ContainerEngine engine, Path directory, Predicate<NodeId> isAlive) {
-        this(engine, OwnerLabels.ofRun(UUID.randomUUID().toString(), directory), isAlive);
+    public ContainerFaults(ContainerEngine engine, Path directory, Incidents incidents) {
+        this(engine, OwnerLabels.ofRun(UUID.randomUUID().toString(), directory), incidents);
     }
 
-    ContainerFaults(ContainerEngine engine, Map<String, String> labels, Predicate<NodeId> isAlive) {
+    ContainerFaults(ContainerEngine engine, Map<String, String> labels, Incidents incidents) {
         this.engine = engine;
         this.labels = labels;
-        this.isAlive = isAlive;
+        this.incidents = incidents;
     }
 
     private String image() throws IOException {
@@ -138,7 +161,7 @@ public final class ContainerFaults implements AutoCloseable {
     boolean hasHelper(NodeId id) {
         Node node = nodes.get(id);
         HelperProcess helper = node == null ? null : node.helper;
-        return helper != null && !helper.hasEnded();
+        return helper != null && !helper.isBroken();
     }
 
     /// Whether the node must have a fault as soon as it runs.
@@ -156,19 +179,160 @@ public final class ContainerFaults implements AutoCloseable {
         node.lock.lock();
         try {
             closeHelper(node);
+            node.started = null;
             if (!closed) {
                 Inspection found = engine.inspect(container);
+                node.started = found.state();
+                node.isDown = false;
                 takeOver(node, ContainerAddresses.assigned(found.addresses()));
-                startHelper(id, node, container, found);
-                updateAddresses(node);
+                provideHelper(id, node, found);
             }
         } catch (IOException e) {
-            node.failure = String.valueOf(e.getMessage());
-            clocks.refuse(id, node.failure);
+            if (node.hadHelper) {
+                throw failControl(id, e);
+            }
+            refuse(id, node, e);
         } finally {
             node.lock.unlock();
         }
         reachLinks();
+    }
+
+    /// Starts a node's helper, and tries again while the node runs. It ends the run if the node's faults would stop working.
+    private void provideHelper(NodeId id, Node node, Inspection found) throws IOException {
+        long beganNanos = System.nanoTime();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                startHelper(id, node, found);
+                node.hadHelper = true;
+                updateAddresses(node);
+                return;
+            } catch (IOException e) {
+                refuse(id, node, e);
+                closeHelper(node);
+                LockSupport.parkNanos(RETRY_NANOS);
+                if (isClosing()
+                        || inspectIfRunning(node).isEmpty()
+                        || (!node.hadHelper && attempt == FIRST_ATTEMPTS)) {
+                    return;
+                }
+                if (attempt > FIRST_ATTEMPTS
+                        && System.nanoTime() - beganNanos > HELPER_PATIENCE.toNanos()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private void refuse(NodeId id, Node node, IOException why) {
+        node.failure = String.valueOf(why.getMessage());
+        clocks.refuse(id, node.failure);
+    }
+
+    private boolean isClosing() {
+        return closed || Thread.currentThread().isInterrupted();
+    }
+
+    private ClusterException failControl(NodeId id, IOException cause) {
+        return incidents.fail(
+                Kind.CONTROL_LOST,
+                "the Docker engine cannot start the helper that injects the faults of %s again (%s)"
+                        .formatted(id, EngineCalls.describe(cause)));
+    }
+
+    /// Inspects the node's container; empty if it has ended since it was [started][#started].
+    private Optional<Inspection> inspectIfRunning(Node node) throws IOException {
+        State started = node.started;
+        if (started == null || node.isDown) {
+            return Optional.empty();
+        }
+        Optional<Inspection> found =
+                inspectIfPresent(started.id())
+                        .filter(now ->
+                                now.state().isRunning()
+                                        && now.state().startedAt().equals(started.startedAt()));
+        node.isDown = found.isEmpty();
+        return found;
+    }
+
+    private Optional<Inspection> inspectIfPresent(String container) throws IOException {
+        try {
+            return Optional.of(engine.inspect(container));
+        } catch (ContainerEngine.NoSuchContainer e) {
+            return Optional.empty();
+        }
+    }
+
+    /// Replaces the helper of a running node if it has ended or no longer responds, and injects the faults in force again.
+    public void repairHelper(NodeId id) {
+        Node node = nodes.get(id);
+        if (node != null && needsRepair(node)) {
+            reachLinks(id, node);
+        }
+    }
+
+    private boolean needsRepair(Node node) {
+        HelperProcess helper = node.helper;
+        return helper != null && helper.isBroken() && !node.isDown && !isClosing();
+    }
+
+    /// Call it with the node's lock.
+    private void replaceHelperIfBroken(NodeId id, Node node) {
+        long beganNanos = System.nanoTime();
+        try {
+            if (!needsRepair(node) || inspectIfRunning(node).isEmpty()) {
+                return;
+            }
+            // A helper also ends with its node, a moment before the engine knows.
+            LockSupport.parkNanos(RETRY_NANOS);
+            Optional<Inspection> found = inspectIfRunning(node);
+            if (found.isPresent()) {
+                closeHelper(node);
+                provideHelper(id, node, found.get());
+            }
+        } catch (IOException e) {
+            throw failControl(id, e);
+        }
+        if (hasHelper(id)) {
+            incidents.report(
+                    Kind.HELPER_RESTARTED,
+                    beganNanos,
+                    "the helper container of %s failed, and was started again".formatted(id));
+        }
+    }
+
+    /// See [dev.ordeal.nemesis.cluster.NodeHost#requireOwnEnd].
+    public void requireOwnEnd(NodeId id) {
+        Node node = nodes.get(id);
+        State started = node == null ? null : node.started;
+        if (started == null) {
+            return;
+        }
+        Optional<EndOfContainer.Outside> outside;
+        try {
+            State now = inspectIfPresent(started.id()).map(Inspection::state).orElse(null);
+            if (now != null && now.isRunning() && now.startedAt().equals(started.startedAt())) {
+                return; // A user's command has found the program dead inside its container.
+            }
+            outside =
+                    EndOfContainer.explain(
+                            id, started.id(), engine.events(started.startedAt()), now);
+        } catch (IOException e) {
+            throw incidents.fail(
+                    Kind.ENGINE_FAILED,
+                    "%s has ended, and the Docker engine does not tell who ended it (%s)"
+                            .formatted(id, EngineCalls.describe(e)));
+        }
+        if (outside.isPresent()) {
+            long fromNanos = System.nanoTime() - outside.get().age().toNanos() - AGE_MARGIN_NANOS;
+            throw incidents.fail(outside.get().kind(), fromNanos, outside.get().sentence());
+        }
+    }
+
+    /// Reports that a node is paused although no fault is in force, and returns the exception for the caller.
+    public ClusterException failPaused(NodeId id) {
+        return incidents.fail(
+                Kind.NODE_DISTURBED, "the container of %s was paused from outside".formatted(id));
     }
 
     /// The engine may have given it the address of a node that is down.
@@ -183,7 +347,7 @@ public final class ContainerFaults implements AutoCloseable {
         node.lock.lock();
         try {
             HelperProcess helper = node.helper;
-            if (helper != null) {
+            if (helper != null && !helper.isBroken()) {
                 takeOver(node, node.addresses.updated(helper.ask("addresses")));
             }
         } catch (IOException e) {
@@ -194,9 +358,8 @@ public final class ContainerFaults implements AutoCloseable {
     }
 
     /// The helper never joins a namespace that is not the node's own, since it would change more than the node there.
-    private void startHelper(NodeId id, Node node, String container, Inspection found)
-            throws IOException {
-        String joined = "container:" + container;
+    private void startHelper(NodeId id, Node node, Inspection found) throws IOException {
+        String joined = "container:" + found.state().id();
         boolean ownsProcesses = Set.of("", "private").contains(found.pidMode());
         boolean ownsNetwork = !found.networkMode().matches("host|container:.*");
         HelperProcess helper =
@@ -284,33 +447,53 @@ public final class ContainerFaults implements AutoCloseable {
     private void reachLinks(NodeId id, Node node) {
         node.lock.lock();
         try {
-            if (!node.failure.isEmpty() && hasImpairedLinks(id)) {
-                throw new IOException(node.failure);
-            }
-            String wanted = wantedLinks(id, node);
-            HelperProcess helper = node.helper;
-            if (helper != null) {
-                node.traffic.watch(helper, peersByAddress(node));
-            }
-            if (helper == null || wanted.equals(node.links)) {
-                return;
-            }
-            node.links = "unknown";
-            helper.ask("links" + wanted);
-            node.links = wanted;
-        } catch (IOException e) {
-            // A helper ends with its node, before the engine knows. The probe will show that.
-            HelperProcess helper = node.helper;
-            boolean hasEnded = helper != null && node.failure.isEmpty() && helper.hasEnded();
-            if (!hasEnded
-                    && !closed
-                    && !Thread.currentThread().isInterrupted()
-                    && isAlive.test(id)) {
-                throw new ClusterException(
-                        "the links of %s cannot be changed: %s".formatted(id, e.getMessage()), e);
+            for (int attempt = 1; ; attempt++) {
+                replaceHelperIfBroken(id, node);
+                try {
+                    sendLinks(id, node);
+                    return;
+                } catch (IOException e) {
+                    if (!needsRepair(node)) {
+                        requireEnded(id, node, e);
+                        return;
+                    }
+                    if (attempt > FIRST_ATTEMPTS) {
+                        throw failControl(id, e);
+                    }
+                }
             }
         } finally {
             node.lock.unlock();
+        }
+    }
+
+    private void sendLinks(NodeId id, Node node) throws IOException {
+        if (!node.failure.isEmpty() && hasImpairedLinks(id)) {
+            throw new IOException(node.failure);
+        }
+        String wanted = wantedLinks(id, node);
+        HelperProcess helper = node.helper;
+        if (helper == null || node.isDown) {
+            return;
+        }
+        node.traffic.watch(helper, peersByAddress(node));
+        if (!wanted.equals(node.links)) {
+            node.links = "unknown";
+            helper.ask("links" + wanted);
+            node.links = wanted;
+        }
+    }
+
+    /// The links of a node that is down need not change. The probe will show that it is.
+    private void requireEnded(NodeId id, Node node, IOException failure) {
+        String what = "ask the Docker engine about " + id;
+        if (!isClosing()
+                && (node.started == null
+                        || ClusterException.attempt(what, () -> inspectIfRunning(node))
+                                .isPresent())) {
+            throw new ClusterException(
+                    "the links of %s cannot be changed: %s".formatted(id, failure.getMessage()),
+                    failure);
         }
     }
 
@@ -375,7 +558,7 @@ public final class ContainerFaults implements AutoCloseable {
         if (node != null && !node.failure.isEmpty()) {
             throw new IOException("the links of " + id + " cannot be changed: " + node.failure);
         }
-        if (helper == null || helper.hasEnded()) {
+        if (helper == null || helper.isBroken()) {
             throw new IOException(id + " or its helper does not run");
         }
         return helper;
@@ -430,14 +613,19 @@ public final class ContainerFaults implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        nodes.values().parallelStream()
-                .forEach(node -> {
-                    node.lock.lock();
-                    try {
-                        closeHelper(node);
-                    } finally {
-                        node.lock.unlock();
-                    }
-                });
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            nodes.values().forEach(node -> threads.execute(() -> removeHelper(node)));
+        }
+    }
+
+    private static void removeHelper(Node node) {
+        node.lock.lock();
+        try {
+            closeHelper(node);
+        } catch (ClusterException.EnvironmentFailed e) {
+            // The helper ends with its connection, and the engine then removes it.
+        } finally {
+            node.lock.unlock();
+        }
     }
 }

@@ -4,6 +4,7 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.InternalServerErrorException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
@@ -16,15 +17,17 @@ import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Volume;
 import dev.ordeal.checker.commit.NodeStreams;
+import dev.ordeal.checker.history.Incident.Kind;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.AssertingShell;
 import dev.ordeal.nemesis.cluster.Assertions;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
-import dev.ordeal.nemesis.cluster.Drive;
+import dev.ordeal.nemesis.cluster.Deadline;
 import dev.ordeal.nemesis.cluster.ExitWords;
 import dev.ordeal.nemesis.cluster.FakeTime;
+import dev.ordeal.nemesis.cluster.Incidents;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.NodeDisks;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
@@ -64,6 +67,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -97,9 +101,12 @@ final class DockerHost extends PublishedHost<String> {
     private static final int PAUSE_ATTEMPTS = 5;
 
     private static final int FAREWELL_SECONDS = 2;
+    private static final long LAUNCHER_CLOSE_MILLIS = 5_000;
 
     private final ContainerLauncher launcher;
     private final LabelledResources belongings;
+    private final Incidents incidents = new Incidents();
+    private final EngineCalls calls = new EngineCalls(incidents);
 
     /// The nodes' addresses on the network of peers.
     private final Map<NodeId, String> addresses = new ConcurrentSkipListMap<>();
@@ -142,8 +149,55 @@ final class DockerHost extends PublishedHost<String> {
             throw new ClusterException(
                     spec.system().name() + " has no container image: use --cluster process");
         }
-        DockerClient docker = launcher.connect(spec.notes());
+        DockerClient docker =
+                GuardedClient.of(lengthy("connect", () -> launcher.connect(spec.notes())), calls);
         engine = docker;
+        try {
+            prepareSite(docker);
+        } catch (DockerException e) {
+            throw failEngine("prepare the run", e);
+        }
+    }
+
+    private <T> T lengthy(String what, EngineCalls.Request<T> work) {
+        return ClusterException.attempt(what, () -> calls.lengthy(what, work));
+    }
+
+    private ClusterException failEngine(String what, Throwable cause) {
+        return incidents.fail(
+                Kind.ENGINE_FAILED,
+                "the Docker engine failed to %s (%s)"
+                        .formatted(what, EngineCalls.describe(EngineCalls.root(cause))));
+    }
+
+    /// Sends requests about the container of a node. An error that they do not expect ends the run.
+    private void control(NodeId node, String verb, Runnable requests) {
+        try {
+            requests.run();
+        } catch (NotFoundException e) {
+            throw failRemoved(node);
+        } catch (DockerException e) {
+            throw failEngine(verb + " " + node, e);
+        }
+    }
+
+    private ClusterException failRemoved(NodeId node) {
+        return incidents.fail(
+                Kind.NODE_DISTURBED,
+                "the container of %s was removed from outside".formatted(node));
+    }
+
+    @Override
+    public Optional<Incidents> incidents() {
+        return Optional.of(incidents);
+    }
+
+    @Override
+    public void hurry() {
+        calls.hurry();
+    }
+
+    private void prepareSite(DockerClient docker) {
         int left = LabelledResources.removeOrphans(docker);
         if (left > 0) {
             String runs = left == 1 ? "run" : "runs";
@@ -155,11 +209,11 @@ final class DockerHost extends PublishedHost<String> {
                         LabelledResources.class,
                         belongings.run(),
                         spec.directory().toAbsolutePath().toString());
-        ContainerEngine helpers = ContainerEngine.of(docker);
+        ContainerEngine helpers = new DockerJavaEngine(docker);
         HelperProgram helper =
                 ClusterException.attempt(
                         "use this Docker engine", () -> HelperProgram.of(helpers.architecture()));
-        faults = new ContainerFaults(helpers, belongings.labels(), node -> life(node) != Life.DEAD);
+        faults = new ContainerFaults(helpers, belongings.labels(), incidents);
         RunMounts mounts = new RunMounts(docker, spec.directory(), belongings.labels());
         if (!mounts.areShared()) {
             if (spec.disks() && whyNoDisks().isEmpty()) {
@@ -180,7 +234,11 @@ final class DockerHost extends PublishedHost<String> {
 
     private NodeImage buildOrPull(TestedSystem version, DockerClient docker) {
         try {
-            return NodeImage.of((ContainerImage) version, docker, spec.notes());
+            return lengthy(
+                    "build the image",
+                    () -> NodeImage.of((ContainerImage) version, docker, spec.notes()));
+        } catch (ClusterException.EnvironmentFailed e) {
+            throw e;
         } catch (ClusterException e) {
             throw version.equals(spec.system()) ? e : new OldVersionException(e);
         }
@@ -230,16 +288,12 @@ final class DockerHost extends PublishedHost<String> {
         }
     }
 
-    static String oneLine(Throwable e) {
-        return String.valueOf(e.getMessage()).replaceAll("\\s+", " ").strip();
-    }
-
-    /// Makes a resource, and does not return before it exists: the engine also carries out requests whose caller was interrupted.
-    static <T> T seenThrough(Supplier<T> request) {
+    /// Makes a resource, unless the cluster is being closed.
+    static <T> T unlessClosing(Supplier<T> request) {
         if (Thread.currentThread().isInterrupted()) {
             throw new CancellationException("the cluster is being closed");
         }
-        return Drive.result(CompletableFuture.supplyAsync(request, Thread::startVirtualThread));
+        return request.get();
     }
 
     private Site site() {
@@ -252,6 +306,10 @@ final class DockerHost extends PublishedHost<String> {
 
     @Override
     public void start(NodeId node) {
+        control(node, "start", () -> startContainer(node));
+    }
+
+    private void startContainer(NodeId node) {
         Site here = site();
         Launch launch = launch(node);
         boolean needsContainer = outdated.remove(node) || !started.containsKey(node);
@@ -269,16 +327,25 @@ final class DockerHost extends PublishedHost<String> {
                         .toList());
         try {
             if (needsContainer) {
-                seenThrough(() -> firstStart(here, node, launch));
+                unlessClosing(() ->
+                        ClusterException.attempt(
+                                "start " + node,
+                                () ->
+                                        calls.once(
+                                                "create " + node,
+                                                () -> firstStart(here, node, launch))));
             } else {
-                seenThrough(here.docker.startContainerCmd(started(node))::exec);
+                unlessClosing(here.docker.startContainerCmd(started(node))::exec);
             }
         } catch (NotModifiedException e) {
             LOG.warn("{} runs already", node);
-        } catch (CancellationException e) {
+        } catch (CancellationException | ClusterException.EnvironmentFailed e) {
             throw e;
         } catch (RuntimeException e) {
-            String reason = oneLine(root(e));
+            if (!needsContainer && e instanceof DockerException) {
+                throw e; // The same container has run before, so the engine is at fault.
+            }
+            String reason = EngineCalls.describe(EngineCalls.root(e));
             String advice =
                     reason.matches(".*already (in use|allocated).*")
                             ? " (another program has taken its port: run again)"
@@ -312,8 +379,12 @@ final class DockerHost extends PublishedHost<String> {
     @Override
     public void fetchLog(NodeId node, boolean all) {
         MountedDirectory files = mounted.get(node);
-        if (files != null && !closed) {
-            files.follow();
+        try {
+            if (files != null && !closed) {
+                files.follow();
+            }
+        } catch (ClusterException e) {
+            throw closed ? e : incidents.fail(Kind.CONTROL_LOST, String.valueOf(e.getMessage()));
         }
     }
 
@@ -332,14 +403,6 @@ final class DockerHost extends PublishedHost<String> {
         if (isMissing && life(node) == Life.RUNNING) {
             throw new ClusterException(node + " has no disk of its own, " + UNSEEN_DISKS);
         }
-    }
-
-    static Throwable root(Throwable e) {
-        Throwable root = e;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        return root;
     }
 
     /// Starts a new container on both networks, and returns its id.
@@ -465,9 +528,9 @@ final class DockerHost extends PublishedHost<String> {
                                             .withNetworkMode(here.networks.peers()))
                             .withEntrypoint(HelperProgram.IN_CONTAINER)
                             .withCmd("sleep");
-            clientContainer = seenThrough(create::exec).getId();
+            clientContainer = unlessClosing(create::exec).getId();
             copyHelper(here, clientContainer);
-            seenThrough(here.docker.startContainerCmd(clientContainer)::exec);
+            unlessClosing(here.docker.startContainerCmd(clientContainer)::exec);
         }
         Shell shell = new DockerShell(here.docker, clientContainer, null);
         return new AssertingShell(
@@ -517,6 +580,10 @@ final class DockerHost extends PublishedHost<String> {
 
     @Override
     public void kill(NodeId node) {
+        control(node, "kill", () -> killContainer(node));
+    }
+
+    private void killContainer(NodeId node) {
         try {
             site().docker.killContainerCmd(started(node)).withSignal("KILL").exec();
         } catch (ConflictException e) {
@@ -528,11 +595,16 @@ final class DockerHost extends PublishedHost<String> {
     /// The container's first process turns `SIGTERM` into the node's own signal.
     @Override
     public void sendStopSignal(NodeId node) {
-        try {
-            site().docker.killContainerCmd(started(node)).withSignal("TERM").exec();
-        } catch (ConflictException e) {
-            LOG.debug("{} ended by itself", node);
-        }
+        control(
+                node,
+                "stop",
+                () -> {
+                    try {
+                        site().docker.killContainerCmd(started(node)).withSignal("TERM").exec();
+                    } catch (ConflictException e) {
+                        LOG.debug("{} ended by itself", node);
+                    }
+                });
     }
 
     @Override
@@ -540,7 +612,7 @@ final class DockerHost extends PublishedHost<String> {
         Lock noCommandStarts = pauseLock(node).writeLock();
         noCommandStarts.lock();
         try {
-            freeze(node);
+            control(node, "pause", () -> freeze(node));
         } finally {
             noCommandStarts.unlock();
         }
@@ -561,8 +633,12 @@ final class DockerHost extends PublishedHost<String> {
                 if (life(node) == Life.DEAD) {
                     return; // It ended meanwhile; the probe will show that.
                 }
-                if (!oneLine(e).contains("unable to freeze") || attempt == PAUSE_ATTEMPTS) {
-                    throw new ClusterException(node + " cannot be paused: " + oneLine(e), e);
+                if (!EngineCalls.describe(e).contains("unable to freeze")) {
+                    throw e;
+                }
+                if (attempt == PAUSE_ATTEMPTS) {
+                    throw new ClusterException(
+                            node + " cannot be paused: " + EngineCalls.describe(e), e);
                 }
             }
         }
@@ -570,12 +646,16 @@ final class DockerHost extends PublishedHost<String> {
 
     @Override
     public void resume(NodeId node) {
+        control(node, "resume", () -> thaw(node));
+    }
+
+    private void thaw(NodeId node) {
         try {
             site().docker.unpauseContainerCmd(started(node)).exec();
         } catch (ConflictException | InternalServerErrorException e) {
             // The engine has the second answer for a container that died while it was paused.
             if (life(node) == Life.PAUSED) {
-                throw new ClusterException(node + " cannot be continued: " + oneLine(e), e);
+                throw e;
             }
             return; // It is not paused; the probe will show that.
         }
@@ -584,9 +664,16 @@ final class DockerHost extends PublishedHost<String> {
 
     /// Waits for this state, or for the end of the container, which may come at any time.
     private void await(NodeId node, Life life) {
+        Deadline deadline = Deadline.after(Deadline.LIMIT);
         for (Life now = life(node);
                 now != life && now != Life.DEAD && !Thread.currentThread().isInterrupted();
                 now = life(node)) {
+            if (deadline.isOver()) {
+                throw incidents.fail(
+                        Kind.ENGINE_FAILED,
+                        "the Docker engine did not change the state of %s within %s s"
+                                .formatted(node, Deadline.LIMIT.toSeconds()));
+            }
             LockSupport.parkNanos(2_000_000);
         }
     }
@@ -594,7 +681,7 @@ final class DockerHost extends PublishedHost<String> {
     /// Outside of the node's directory, a link may lead to that of the user.
     private ContainerFiles data(NodeId node) {
         return new ContainerFiles(
-                ContainerEngine.of(site().docker),
+                new DockerJavaEngine(site().docker),
                 started(node),
                 INSIDE.resolve("data").toString(),
                 List.of(new Mount(Path.of("/"), false), new Mount(INSIDE, true)));
@@ -616,7 +703,7 @@ final class DockerHost extends PublishedHost<String> {
             data(node).write(file, bytes);
         } catch (IOException e) {
             throw new ClusterException(
-                    "the data of " + node + " cannot be changed: " + oneLine(e), e);
+                    "the data of " + node + " cannot be changed: " + EngineCalls.describe(e), e);
         }
     }
 
@@ -679,13 +766,28 @@ final class DockerHost extends PublishedHost<String> {
                     : Boolean.TRUE.equals(state.getRunning()) ? Life.RUNNING : Life.DEAD;
         } catch (NotFoundException e) {
             return Life.DEAD;
+        } catch (DockerException e) {
+            throw failEngine("inspect " + node, e);
         }
     }
 
     /// Asks the engine only when the helper has ended, since each inspection costs both sides milliseconds.
     @Override
     public Life recentLife(NodeId node) {
+        faults().repairHelper(node);
         return faults().hasHelper(node) ? Life.RUNNING : life(node);
+    }
+
+    @Override
+    public void requireOwnEnd(NodeId node) {
+        faults().requireOwnEnd(node);
+    }
+
+    @Override
+    public void requireNotPaused(NodeId node) {
+        if (life(node) == Life.PAUSED) {
+            throw faults().failPaused(node);
+        }
     }
 
     @Override
@@ -697,7 +799,14 @@ final class DockerHost extends PublishedHost<String> {
 
     @Override
     public String exit(NodeId node) {
-        var state = site().docker.inspectContainerCmd(started(node)).exec().getState();
+        ContainerState state;
+        try {
+            state = site().docker.inspectContainerCmd(started(node)).exec().getState();
+        } catch (NotFoundException e) {
+            throw failRemoved(node);
+        } catch (DockerException e) {
+            throw failEngine("inspect " + node, e);
+        }
         if (Boolean.TRUE.equals(state.getRunning())) {
             return "still running";
         }
@@ -724,43 +833,65 @@ final class DockerHost extends PublishedHost<String> {
     public void close() {
         closed = true;
         DockerClient docker = engine;
-        try (launcher) {
-            if (docker != null) {
-                cleanUp(
-                        "stop the nodes",
-                        () ->
-                                started.keySet().parallelStream()
-                                        .filter(node -> life(node) == Life.RUNNING)
-                                        .forEach(node -> stop(docker, node)));
-                cleanUp(
-                        "fetch the nodes' logs",
-                        () -> mounted.values().forEach(MountedDirectory::follow));
-                cleanUp(
-                        "fetch the nodes' data",
-                        () -> mounted.values().forEach(files -> files.download("")));
-                cleanUp("end the helpers", this::closeHelpers);
-                cleanUp(
-                        "remove the containers",
-                        () -> LabelledResources.remove(docker, belongings.run()));
-                cleanUp("take over the nodes' files", () -> belongings.giveFilesBack(docker));
-                started.clear();
-                mounted.clear();
-                engine = null;
-            }
-        } catch (RuntimeException e) {
-            LOG.warn("the launcher was not closed", e);
+        boolean isClean = docker == null || (calls.isUsable() && removeAll(docker));
+        started.clear();
+        mounted.clear();
+        engine = null;
+        // Testcontainers asks the engine again, and has no deadline.
+        CompletableFuture.runAsync(launcher::close, Thread::startVirtualThread)
+                .orTimeout(isClean ? LAUNCHER_CLOSE_MILLIS : 0, TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> {
+                    LOG.debug("the launcher was not closed", failure);
+                    return null;
+                })
+                .join();
+        if (watchdog == null) {
+            return;
         }
-        if (watchdog != null) {
+        if (isClean) {
             watchdog.close();
+        } else {
+            spec.notes()
+                    .accept(
+                            "warning: the run's containers are left for now; they are removed when the Docker engine answers again, or by the next run");
+            watchdog.handOver();
         }
     }
 
-    private void cleanUp(String what, Closeable step) {
+    /// Returns whether nothing is left in the engine.
+    private boolean removeAll(DockerClient docker) {
+        cleanUp(
+                "stop the nodes",
+                () ->
+                        started.keySet().parallelStream()
+                                .filter(node -> life(node) == Life.RUNNING)
+                                .forEach(node -> stop(docker, node)));
+        cleanUp("fetch the nodes' logs", () -> mounted.values().forEach(MountedDirectory::follow));
+        cleanUp(
+                "fetch the nodes' data",
+                () -> mounted.values().forEach(files -> files.download("")));
+        if (!calls.isUsable()) {
+            return false;
+        }
+        cleanUp("end the helpers", this::closeHelpers);
+        return cleanUp(
+                        "remove the containers",
+                        () -> LabelledResources.remove(docker, belongings.run()))
+                && cleanUp("take over the nodes' files", () -> belongings.giveFilesBack(docker));
+    }
+
+    /// Returns whether the step has succeeded.
+    private boolean cleanUp(String what, Closeable step) {
         try {
             step.close();
+            return true;
         } catch (IOException | RuntimeException e) {
             LOG.warn("could not {}", what, e);
-            spec.notes().accept("warning: could not %s: %s".formatted(what, oneLine(root(e))));
+            spec.notes()
+                    .accept(
+                            "warning: could not %s: %s"
+                                    .formatted(what, EngineCalls.describe(EngineCalls.root(e))));
+            return false;
         }
     }
 

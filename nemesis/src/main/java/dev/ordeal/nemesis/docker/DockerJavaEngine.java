@@ -4,13 +4,17 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.Device;
+import com.github.dockerjava.api.model.EventActor;
 import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
+import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.Deadline;
 import dev.ordeal.nemesis.helper.HelperProcess;
 import dev.ordeal.nemesis.helper.HelperProgram;
 import java.io.ByteArrayInputStream;
@@ -23,6 +27,8 @@ import java.nio.channels.Pipe;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,10 +40,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// The engine that a client of docker-java reaches.
+/// The engine that a client of docker-java reaches. Deadlines come from a [GuardedClient].
 record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
-    private static final int ATTACH_SECONDS = 30;
-
     /// Does not return before the requests are done, because the engine also carries out those whose caller was interrupted.
     private static <T> T call(Callable<T> requests) throws IOException {
         CompletableFuture<T> result = new CompletableFuture<>();
@@ -51,7 +55,13 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
         try {
             return result.join();
         } catch (CompletionException e) {
-            throw new IOException(DockerHost.oneLine(DockerHost.root(e)), e);
+            if (e.getCause() instanceof ClusterException.EnvironmentFailed lost) {
+                throw lost;
+            }
+            if (e.getCause() instanceof NoSuchContainer missing) {
+                throw missing;
+            }
+            throw new IOException(EngineCalls.describe(EngineCalls.root(e)), e);
         }
     }
 
@@ -83,7 +93,7 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
             return docker.buildImageCmd(context.toFile())
                     .withTags(Set.of(name))
                     .start()
-                    .awaitImageId();
+                    .awaitImageId(Deadline.LIMIT.toSeconds(), TimeUnit.SECONDS);
         } finally {
             for (Path file : List.of(archive, dockerfile, context)) {
                 Files.delete(file);
@@ -93,7 +103,14 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
 
     @Override
     public Inspection inspect(String container) throws IOException {
-        InspectContainerResponse found = call(docker.inspectContainerCmd(container)::exec);
+        InspectContainerResponse found =
+                call(() -> {
+                    try {
+                        return docker.inspectContainerCmd(container).exec();
+                    } catch (NotFoundException e) {
+                        throw new NoSuchContainer(container);
+                    }
+                });
         Map<String, String> ipv4 = new TreeMap<>();
         Map<String, String> ipv6 = new TreeMap<>();
         found.getNetworkSettings()
@@ -103,11 +120,70 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
                     ipv6.put(name, Objects.toString(network.getGlobalIPv6Address(), ""));
                 });
         HostConfig host = found.getHostConfig();
+        ContainerState state = found.getState();
         return Inspection.of(
+                new State(
+                        found.getId(),
+                        Boolean.TRUE.equals(state.getRunning()),
+                        Boolean.TRUE.equals(state.getPaused()),
+                        ContainerEngine.parseTime(state.getStartedAt()),
+                        Boolean.TRUE.equals(state.getOOMKilled()),
+                        Objects.requireNonNullElse(host.getMemory(), 0L) > 0),
                 Objects.toString(host.getPidMode(), ""),
                 Objects.toString(host.getNetworkMode(), ""),
                 ipv4,
                 ipv6);
+    }
+
+    @Override
+    public EventLog events(Instant since) throws IOException {
+        return call(() -> {
+            Instant now = ContainerEngine.parseTime(docker.infoCmd().exec().getSystemTime());
+            try (Events events = new Events()) {
+                docker.eventsCmd()
+                        .withSince(ContainerEngine.formatTime(since))
+                        .withUntil(ContainerEngine.formatTime(now))
+                        .exec(events);
+                if (!Deadline.after(Deadline.LIMIT).await(Deadline.completionOf(events.all))) {
+                    throw new Deadline.Exceeded(
+                            "it did not list its events within "
+                                    + Deadline.LIMIT.toSeconds()
+                                    + " s");
+                }
+                return new EventLog(events.all.get(), now);
+            }
+        });
+    }
+
+    /// Collects the events of a period that is over.
+    private static final class Events
+            extends ResultCallback.Adapter<com.github.dockerjava.api.model.Event> {
+        final CompletableFuture<List<Event>> all = new CompletableFuture<>();
+        private final List<Event> received = new ArrayList<>();
+
+        @Override
+        public void onNext(com.github.dockerjava.api.model.Event event) {
+            EventActor actor = Objects.requireNonNullElseGet(event.getActor(), EventActor::new);
+            Map<String, String> attributes =
+                    Objects.requireNonNullElse(actor.getAttributes(), Map.of());
+            received.add(
+                    new Event(
+                            Instant.EPOCH.plusNanos(
+                                    Objects.requireNonNullElse(event.getTimeNano(), 0L)),
+                            Objects.toString(actor.getId(), ""),
+                            Objects.toString(event.getAction(), ""),
+                            attributes.getOrDefault("signal", "")));
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            all.completeExceptionally(failure);
+        }
+
+        @Override
+        public void onComplete() {
+            all.complete(received);
+        }
     }
 
     @Override
@@ -129,10 +205,12 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
                         .withStdOut(true)
                         .withStdErr(true)
                         .withFollowStream(true)
-                        .exec(streams)
-                        .awaitStarted(ATTACH_SECONDS, TimeUnit.SECONDS);
+                        .exec(streams);
+                if (!Deadline.after(Deadline.LIMIT.dividedBy(2)).await(streams::awaitStarted)) {
+                    throw new Deadline.Exceeded("the engine did not connect Ordeal to its helper");
+                }
                 docker.startContainerCmd(id).exec();
-            } catch (RuntimeException e) {
+            } catch (IOException | RuntimeException e) {
                 streams.close();
                 Removals.removeContainer(docker, id);
                 throw e;
@@ -142,7 +220,11 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
                     Channels.newOutputStream(streams.input.sink()),
                     () -> {
                         streams.close();
-                        Removals.removeContainer(docker, id);
+                        try {
+                            Removals.removeContainer(docker, id);
+                        } catch (DockerException e) {
+                            throw new IOException(EngineCalls.describe(e), e);
+                        }
                     });
         });
     }
@@ -154,7 +236,7 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
         } catch (NotFoundException e) {
             throw new NoSuchFileException(path);
         } catch (DockerException e) {
-            throw new IOException(DockerHost.oneLine(e), e);
+            throw new IOException(EngineCalls.describe(e), e);
         }
     }
 
@@ -166,7 +248,7 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
                     .withRemotePath(directory)
                     .exec();
         } catch (DockerException e) {
-            throw new IOException(DockerHost.oneLine(e), e);
+            throw new IOException(EngineCalls.describe(e), e);
         }
     }
 

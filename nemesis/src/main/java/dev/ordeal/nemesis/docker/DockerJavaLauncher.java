@@ -49,15 +49,14 @@ final class DockerJavaLauncher implements ContainerLauncher {
         } catch (ClusterException e) {
             throw e;
         } catch (RuntimeException e) {
-            String reason = DockerHost.oneLine(DockerHost.root(e));
+            String reason = EngineCalls.describe(EngineCalls.root(e));
             String remedy =
                     reason.contains("Permission denied")
                             ? "add this user to the group docker and log in again, use a rootless engine"
                             : "start one (dockerd, Docker Desktop), correct DOCKER_HOST";
-            throw new ClusterException(
+            throw new ClusterException.EnvironmentFailed(
                     "no Docker engine answers at %s (%s): %s, or use --cluster process"
-                            .formatted(address, reason, remedy),
-                    e);
+                            .formatted(address, reason, remedy));
         }
     }
 

@@ -5,6 +5,7 @@ import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.StreamType;
+import dev.ordeal.nemesis.cluster.Deadline;
 import dev.ordeal.nemesis.cluster.OutputTail;
 import dev.ordeal.nemesis.helper.HelperProgram;
 import dev.ordeal.nemesis.system.Shell;
@@ -14,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +34,14 @@ record DockerShell(DockerClient docker, String container, @Nullable Lock startin
     @Override
     public Exit run(Job job, Duration limit) throws IOException {
         long began = System.nanoTime();
+        Deadline deadline = Deadline.after(limit.plusMillis(GRACE_MILLIS));
         try (Printed printed = new Printed()) {
             String exec =
                     starting == null
                             ? start(job, limit, printed)
-                            : startHolding(starting, job, limit, printed);
-            printed.awaitCompletion(limit.toMillis() + GRACE_MILLIS, TimeUnit.MILLISECONDS);
+                            : startHolding(starting, job, limit, deadline, printed);
+            var unused = deadline.await(Deadline.completionOf(printed.end));
+            printed.requireOutput();
             Long code = docker.inspectExecCmd(exec).exec().getExitCodeLong();
             boolean isLate = System.nanoTime() - began >= limit.toNanos();
             return printed.exit(
@@ -47,17 +50,17 @@ record DockerShell(DockerClient docker, String container, @Nullable Lock startin
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
         } catch (DockerException e) {
-            throw new IOException(e.getMessage(), e); // It is paused, or does not run.
+            throw new IOException(EngineCalls.describe(e), e); // It is paused, or does not run.
         }
     }
 
-    private String startHolding(Lock lock, Job job, Duration limit, Printed printed)
+    private String startHolding(
+            Lock lock, Job job, Duration limit, Deadline deadline, Printed printed)
             throws InterruptedException {
         lock.lockInterruptibly();
         try {
             String exec = start(job, limit, printed);
-            long deadline = System.nanoTime() + limit.plusMillis(GRACE_MILLIS).toNanos();
-            while (!printed.hasEnded && !hasProcess(exec) && System.nanoTime() < deadline) {
+            while (!printed.end.isDone() && !hasProcess(exec) && !deadline.isOver()) {
                 Thread.sleep(POLL_MILLIS);
             }
             return exec;
@@ -99,13 +102,24 @@ record DockerShell(DockerClient docker, String container, @Nullable Lock startin
     private static final class Printed extends ResultCallback.Adapter<Frame> {
         private final OutputTail output = new OutputTail();
         private final OutputTail errors = new OutputTail();
-        private volatile boolean hasEnded;
+        private final CompletableFuture<Boolean> end = new CompletableFuture<>();
 
-        /// The client calls this at the end of the output, and after an error.
         @Override
-        public void close() throws IOException {
-            hasEnded = true;
-            super.close();
+        public void onError(Throwable failure) {
+            end.completeExceptionally(failure);
+        }
+
+        @Override
+        public void onComplete() {
+            end.complete(true);
+        }
+
+        /// Throws if the engine has refused the command, or the connection broke before the end of its output.
+        void requireOutput() throws IOException {
+            if (end.isCompletedExceptionally()) {
+                Throwable cause = EngineCalls.root(end.exceptionNow());
+                throw new IOException(EngineCalls.describe(cause), cause);
+            }
         }
 
         @Override

@@ -11,7 +11,7 @@ import java.util.Optional;
 /// network and clock faults.
 public interface InContainers {
     /// Empty unless all nodes are containers. It is not contacted yet.
-    Optional<ContainerEngine> engine();
+    Optional<ContainerEngine> engine(EngineCalls calls);
 
     /// The name or id of the node's container.
     String container(NodeId node) throws IOException;

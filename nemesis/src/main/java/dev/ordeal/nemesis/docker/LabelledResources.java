@@ -7,6 +7,7 @@ import com.github.dockerjava.api.model.Network;
 import com.github.dockerjava.core.DockerClientConfig;
 import com.github.dockerjava.core.DockerClientImpl;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
+import dev.ordeal.nemesis.cluster.Incidents;
 import dev.ordeal.nemesis.cluster.Watchdog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,26 +20,24 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /// The resources of a run in the Docker engine. Labels identify them, so that any later process can find and remove them.
 record LabelledResources(String run, Path directory) {
     private static final String RUN = OwnerLabels.RUN;
 
-    /// The tool's last requests may still be carried out after its death.
-    private static final int ROUNDS = 3;
-
-    /// The watchdog's program: it removes the resources of a run whose tool has ended. Its arguments are the
+    /// The watchdog's program: it removes the resources of a run whose tool has ended, or could not remove them. Its arguments are the
     /// run and its directory.
     public static void main(String[] args) throws IOException {
         Watchdog.awaitEndOfTool();
+        LabelledResources resources = new LabelledResources(args[0], Path.of(args[1]));
         try (DockerClient docker = client(DockerJavaLauncher.config())) {
-            for (int round = 0; round < ROUNDS; round++) {
-                remove(docker, args[0]);
-                LockSupport.parkNanos(1_000_000_000);
-            }
-            new LabelledResources(args[0], Path.of(args[1])).giveFilesBack(docker);
+            Watchdog.repeat(() -> {
+                DockerClient guarded = GuardedClient.of(docker, new EngineCalls(new Incidents()));
+                remove(guarded, resources.run);
+                resources.giveFilesBack(guarded);
+                return resources;
+            });
         }
     }
 

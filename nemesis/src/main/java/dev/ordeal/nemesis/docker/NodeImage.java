@@ -65,7 +65,7 @@ record NodeImage(String name) {
         } catch (DockerException | DockerClientException e) {
             throw new ClusterException(
                     "the image %s is not on the Docker engine, and cannot be pulled (%s): build it, or pull it yourself"
-                            .formatted(name, DockerHost.oneLine(e)),
+                            .formatted(name, EngineCalls.describe(e)),
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -185,10 +185,10 @@ record NodeImage(String name) {
         } catch (DockerClientException | DockerException e) {
             return Optional.of(
                     output.ofLastCommand()
-                            .map(lines -> "%s (%s)".formatted(lines, DockerHost.oneLine(e)))
+                            .map(lines -> "%s (%s)".formatted(lines, EngineCalls.describe(e)))
                             .orElse(
                                     "%s; where no registry can be reached, make a base with .ci/base-image --local or name one in %s"
-                                            .formatted(DockerHost.oneLine(e), BASE_VARIABLE)));
+                                            .formatted(EngineCalls.describe(e), BASE_VARIABLE)));
         }
     }
 

@@ -116,7 +116,7 @@ final class RunMounts implements AutoCloseable {
     private MountedDirectory newVolume(Path directory) {
         String volume = "ordeal-" + UUID.randomUUID();
         var unused =
-                DockerHost.seenThrough(
+                DockerHost.unlessClosing(
                         docker.createVolumeCmd().withName(volume).withLabels(labels)::exec);
         try {
             FileServer server = FileServer.ofVolume(docker, volume, labels);

@@ -32,7 +32,7 @@ record RunNetworks(String peers, String subnet, String clients) {
                     labels,
                     network(docker.createNetworkCmd().withOptions(noWayOut), labels));
         } catch (DockerException e) {
-            String reason = DockerHost.oneLine(e);
+            String reason = EngineCalls.describe(e);
             String advice =
                     isSubnetTaken(e) || reason.contains("address pool")
                             ? ": remove unused ones with docker network prune"
@@ -66,12 +66,12 @@ record RunNetworks(String peers, String subnet, String clients) {
 
     /// In the words of Docker or of Podman.
     private static boolean isSubnetTaken(DockerException refusal) {
-        return DockerHost.oneLine(refusal).matches(".*(overlap|already used).*");
+        return EngineCalls.describe(refusal).matches(".*(overlap|already used).*");
     }
 
     private static String network(CreateNetworkCmd command, Map<String, String> labels) {
         command.withName("ordeal-" + UUID.randomUUID()).withDriver("bridge").withLabels(labels);
-        return DockerHost.seenThrough(command::exec).getId();
+        return DockerHost.unlessClosing(command::exec).getId();
     }
 
     /// The address on `peers` of the node with this number, counted from 0.

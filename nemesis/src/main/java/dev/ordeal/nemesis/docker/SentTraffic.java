@@ -30,7 +30,7 @@ final class SentTraffic {
 
     /// The count for each peer; none if the kernel has never let a helper watch.
     Map<NodeId, Long> counts(@Nullable HelperProcess helper) {
-        if (helper != null && !watched.isEmpty()) {
+        if (helper != null && !helper.isBroken() && !watched.isEmpty()) {
             collect(helper, watched);
         }
         return Map.copyOf(counts);

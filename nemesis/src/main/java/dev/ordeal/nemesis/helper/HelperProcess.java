@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.helper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.nemesis.cluster.Command;
+import dev.ordeal.nemesis.cluster.Deadline;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,7 +28,7 @@ public final class HelperProcess implements AutoCloseable {
     private static final Pattern RESPONSE = Pattern.compile("(\\d{1,9}) ([+-]) (.*)");
 
     /// The first response includes the start of a container, perhaps on a busy machine.
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration PATIENCE = Deadline.LIMIT.dividedBy(2);
 
     private static final int FAREWELL_SECONDS = 5;
 
@@ -39,6 +39,9 @@ public final class HelperProcess implements AutoCloseable {
 
     /// Completes when the helper has ended, with all that it printed beside its responses.
     private final CompletableFuture<String> lastWords = new CompletableFuture<>();
+
+    /// Whether it has missed the deadline of a request, and has not responded since.
+    private volatile boolean isSilent;
 
     /// @param remains removes what is left of the helper, whether or not it has ended
     public HelperProcess(InputStream output, OutputStream input, Closeable remains) {
@@ -85,6 +88,7 @@ public final class HelperProcess implements AutoCloseable {
     }
 
     private void respond(int id, String sign, String text) {
+        isSilent = false;
         CompletableFuture<String> response = pending.get(id);
         if (response == null) {
             return; // It came too late.
@@ -105,14 +109,20 @@ public final class HelperProcess implements AutoCloseable {
         return lastWords.isDone();
     }
 
+    /// Whether it has ended, or no longer responds.
+    public boolean isBroken() {
+        return hasEnded() || isSilent;
+    }
+
     /// Returns the result of a request, or throws the helper's reason.
     public String ask(String request) throws IOException {
-        return ask(request, PATIENCE)
-                .orElseThrow(() ->
-                        new IOException(
-                                "the helper did not respond within "
-                                        + PATIENCE.toSeconds()
-                                        + " s"));
+        Optional<String> response = ask(request, PATIENCE);
+        if (response.isEmpty()) {
+            isSilent = true;
+            throw new Deadline.Exceeded(
+                    "the helper did not respond within " + PATIENCE.toSeconds() + " s");
+        }
+        return response.get();
     }
 
     /// The same; empty if there is no response in time.
@@ -143,9 +153,9 @@ public final class HelperProcess implements AutoCloseable {
     private static Optional<String> await(CompletableFuture<String> text, Duration timeout)
             throws IOException {
         try {
-            return Optional.of(text.get(timeout.toNanos(), TimeUnit.NANOSECONDS));
-        } catch (TimeoutException e) {
-            return Optional.empty();
+            return Deadline.after(timeout).await(Deadline.completionOf(text))
+                    ? Optional.of(text.get())
+                    : Optional.empty();
         } catch (ExecutionException e) {
             throw (IOException) e.getCause();
         } catch (InterruptedException e) {

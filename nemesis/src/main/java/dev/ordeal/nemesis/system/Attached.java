@@ -53,6 +53,10 @@ public interface Attached extends TestedSystem {
     /// Ends what [#begin()] has started, even if that failed.
     default void end() throws IOException {}
 
+    /// Called instead of [#end()] if the Docker engine is lost. It leaves the clean-up to another process, and returns at once.
+    @Internal
+    default void abandon() {}
+
     /// Whether [#end()] removes the nodes, so that nothing needs to be healed before it.
     @Internal
     default boolean removesItsNodes() {

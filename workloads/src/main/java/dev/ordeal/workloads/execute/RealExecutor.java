@@ -2,9 +2,13 @@ package dev.ordeal.workloads.execute;
 
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.history.HistoryWriter;
+import dev.ordeal.checker.history.Incident;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.EventLoop;
+import dev.ordeal.nemesis.cluster.Incidents;
+import dev.ordeal.nemesis.cluster.SuspensionWatch;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.workloads.plan.RunDefaults;
@@ -23,6 +27,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /// Runs plans in real time: on processes, in network namespaces or containers, or on attached nodes.
@@ -59,19 +64,41 @@ record RealExecutor(Cancellation cancellation) implements Executor {
             long originNanos = loop.nanos();
             session.writeFacts(originNanos);
             Cluster cluster = session.createCluster(loop);
-            try {
-                session.withRunner(
-                        cluster,
-                        loop,
-                        originNanos,
-                        runner -> startAndRun(session, runner, loop, originNanos));
-            } finally {
-                close(cluster, session);
+            Cancellation.Registration hurry = cancellation.onCancel(cluster::hurry);
+            try (hurry) {
+                try {
+                    runWatched(session, cluster, loop, originNanos);
+                } finally {
+                    close(cluster, session);
+                }
             }
             RecordDigests.write(session.directory());
             return new UpgradeControls(session, cancellation)
                     .addTo(new SessionJudge(session, cancellation).judge());
         });
+    }
+
+    /// Runs the plan, and passes the failures of the engine, the disk and Ordeal's own process to the runner.
+    private void runWatched(Session session, Cluster cluster, EventLoop loop, long originNanos) {
+        Incidents ofDisk = new Incidents();
+        try (DiskWatch disk = new DiskWatch(session.directory().path(), ofDisk)) {
+            session.withRunner(
+                    new HistoryWriter(disk.open(session.directory().history())),
+                    cluster,
+                    loop,
+                    originNanos,
+                    runner -> {
+                        Consumer<Incident> onLoop =
+                                incident -> loop.after(0, () -> runner.recordIncident(incident));
+                        cluster.onIncident(runner::recordIncident);
+                        ofDisk.onIncident(onLoop);
+                        disk.start();
+                        SuspensionWatch suspensions = new SuspensionWatch(onLoop);
+                        try (suspensions) {
+                            startAndRun(session, runner, loop, originNanos);
+                        }
+                    });
+        }
     }
 
     /// The record is complete by now, so a failure here does not cost the run its verdict.

@@ -8,7 +8,6 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Drive;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.system.TestedSystem;
-import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
@@ -171,7 +170,17 @@ public final class Session {
     /// Stores the plan, creates a [Runner] that writes the history of this record, and lets `driver` run it. Afterwards it stores the
     /// plan again if the runner has extended it.
     void withRunner(Cluster cluster, Drive time, long originNanos, Consumer<Runner> driver) {
-        try (HistoryWriter history = new HistoryWriter(directory.history())) {
+        withRunner(new HistoryWriter(directory.history()), cluster, time, originNanos, driver);
+    }
+
+    /// The same with a given writer of the history, which it closes.
+    void withRunner(
+            HistoryWriter history,
+            Cluster cluster,
+            Drive time,
+            long originNanos,
+            Consumer<Runner> driver) {
+        try (history) {
             adaptAndStorePlan(cluster, originNanos);
             Runner runner =
                     new Runner(

@@ -68,7 +68,10 @@ final class RunStop {
         }
         String why = String.valueOf(cause.getMessage());
         recorder.add(now -> new ClusterFailed(now, why));
-        endLoadEarly("the cluster failed");
+        endLoadEarly(
+                cause instanceof ClusterException.EnvironmentFailed
+                        ? "the environment failed"
+                        : "the cluster failed");
         cutShort();
         return null;
     }

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.history.HistoryLog;
+import dev.ordeal.checker.history.Incident;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.checker.history.RunPhase;
@@ -189,6 +190,21 @@ public final class Runner {
         if (!stop.loadOver().isDone()) {
             violation = recorder.violation(seen);
             stop.endLoadEarly("a violation was seen");
+        }
+    }
+
+    /// Records a failure of the environment, and cuts the run short if it cannot go on.
+    ///
+    /// @param incident with times of the scheduler
+    public void recordIncident(Incident incident) {
+        if (stop.isCutShort()) {
+            return;
+        }
+        recorder.add(now -> incident.shiftedBy(now - scheduler.nanos()).toEvent(now));
+        if (incident.kind().endsRun()) {
+            var unused =
+                    stop.cutShortBecauseOf(
+                            new ClusterException.EnvironmentFailed(incident.sentence()));
         }
     }
 

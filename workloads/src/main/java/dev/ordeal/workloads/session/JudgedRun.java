@@ -61,6 +61,8 @@ public record JudgedRun(
     /// A run with fewer operations tests nothing, whatever its specification.
     private static final int MINIMUM_OPERATIONS = 10;
 
+    private static final int MAX_NAMED_INCIDENTS = 3;
+
     /// Judges a run from its record, and writes the reports into its folder.
     ///
     /// @param page a file for a second copy of the report page; null: none
@@ -351,9 +353,24 @@ public record JudgedRun(
     /// The verdict with its sentence, below a report that has the rows.
     public String lastLine() {
         Summary summary = Summary.of(judgement);
+        String sentence = Summary.withoutRows(summary.sentence(), judgement);
         return summary.verdict().toUpperCase(Locale.ROOT)
                 + ": "
-                + Summary.withoutRows(summary.sentence(), judgement);
+                + sentence
+                + describeEnvironment()
+                        .filter(remark -> !sentence.contains(remark))
+                        .map(remark -> "; " + Printable.line(remark))
+                        .collect(joining());
+    }
+
+    /// The remarks for the last line: what may have kept the run from a verdict, and what has slowed it down.
+    private Stream<String> describeEnvironment() {
+        List<String> incidents =
+                judgement.verdict() instanceof Verdict.Undecided
+                        ? judgement.incidents()
+                        : List.of();
+        return Stream.concat(
+                incidents.stream().limit(MAX_NAMED_INCIDENTS), judgement.slowdown().stream());
     }
 
     public ObjectNode json() {

@@ -1,0 +1,90 @@
+package dev.ordeal.nemesis.docker;
+
+import dev.ordeal.checker.history.Incident.Kind;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.Deadline;
+import dev.ordeal.nemesis.docker.ContainerEngine.Event;
+import dev.ordeal.nemesis.docker.ContainerEngine.EventLog;
+import dev.ordeal.nemesis.docker.ContainerEngine.State;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Tells from the engine's events who has ended a container. The engine logs `kill` for each signal that it sends, and `die` for each
+/// end. It keeps only its latest events, and forgets all of them when it restarts.
+final class EndOfContainer {
+    /// The engine keeps 256 events. With fewer than this, none was dropped.
+    private static final int NEARLY_FULL = 200;
+
+    /// SIGINT, SIGQUIT, SIGKILL and SIGTERM. Other signals ask a program to do something, such as reloading its settings.
+    private static final Set<String> ENDING_SIGNALS = Set.of("2", "3", "9", "15");
+
+    /// A restart that took longer has ended the run already, because the engine was unreachable.
+    private static final Duration RESTART_AGE = Deadline.LIMIT.dividedBy(4);
+
+    /// An end that the container's program did not cause.
+    ///
+    /// @param age how long ago it began
+    record Outside(Kind kind, Duration age, String sentence) {}
+
+    private EndOfContainer() {}
+
+    /// Returns why the container has ended; empty if its program has ended by itself, or has exceeded its own memory limit.
+    ///
+    /// @param id of the container
+    /// @param log the engine's events since the container was started
+    /// @param state of the container now; null if it no longer exists
+    static Optional<Outside> explain(NodeId node, String id, EventLog log, @Nullable State state) {
+        List<Event> own =
+                log.events().stream().filter(event -> event.container().equals(id)).toList();
+        boolean hasRestarted = !has(own, "start") && log.events().size() < NEARLY_FULL;
+        if (hasRestarted) {
+            return outside(
+                    Kind.ENGINE_LOST,
+                    RESTART_AGE,
+                    "the Docker engine has restarted, which ended " + node);
+        }
+        List<Event> beforeEnd =
+                own.stream().takeWhile(event -> !event.action().equals("die")).toList();
+        boolean wasStopped = has(own, "stop");
+        Optional<Event> signal =
+                beforeEnd.stream()
+                        .filter(event ->
+                                event.action().equals("kill")
+                                        && (wasStopped || ENDING_SIGNALS.contains(event.signal())))
+                        .findFirst();
+        if (signal.isPresent()) {
+            String how = state == null || has(own, "destroy") ? "removed" : "stopped";
+            return outside(
+                    Kind.NODE_DISTURBED,
+                    Duration.between(signal.get().time(), log.now()),
+                    "the container of %s was %s from outside, through the Docker engine"
+                            .formatted(node, how));
+        }
+        if (!has(own, "die")) {
+            return outside(
+                    Kind.ENGINE_FAILED,
+                    Duration.ZERO,
+                    "%s has ended, and the Docker engine does not tell who ended it"
+                            .formatted(node));
+        }
+        if (state != null && state.wasOutOfMemory() && !state.hasMemoryLimit()) {
+            return outside(
+                    Kind.NODE_DISTURBED,
+                    Duration.between(own.get(beforeEnd.size()).time(), log.now()),
+                    "the machine ran out of memory and killed %s, which has no memory limit of its own"
+                            .formatted(node));
+        }
+        return Optional.empty();
+    }
+
+    private static boolean has(List<Event> events, String action) {
+        return events.stream().anyMatch(event -> event.action().equals(action));
+    }
+
+    private static Optional<Outside> outside(Kind kind, Duration age, String sentence) {
+        return Optional.of(new Outside(kind, age, sentence));
+    }
+}
