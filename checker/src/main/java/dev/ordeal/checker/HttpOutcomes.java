@@ -23,6 +23,9 @@ public final class HttpOutcomes {
 
     private static final long RECOVERY_NANOS = 2_000_000_000L;
 
+    /// Begins the error of a response to which two entries of the description give different meanings.
+    public static final String CONFLICT = "the response matches both ";
+
     public enum Period {
         /// Before the first fault. Later ones may have left something behind, such as a dead connection in a pool.
         WITHOUT_FAULT,

@@ -3,6 +3,7 @@ package dev.ordeal.systems.operations;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.ordeal.checker.HttpOutcomes;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.ResponseLog;
@@ -213,10 +214,17 @@ public record HttpCall(
             case null ->
                     new Completion.Unknown(
                             errors.isEmpty()
-                                    ? quoted.get()
+                                    ? explainUnlisted(response, quoted.get())
                                     : "%s is a GraphQL error: if it is a regular answer, add  refused: [%s TEXT]  with a text of the error"
                                             .formatted(quoted.get(), response.status()));
         };
+    }
+
+    /// Returns the error for a response without a meaning. A conflict comes before the body, because long errors are cut.
+    private String explainUnlisted(HttpSession.Response response, String quoted) {
+        return statuses.describeConflict(response)
+                .map(entries -> HttpOutcomes.CONFLICT + entries + ": " + quoted)
+                .orElse(quoted);
     }
 
     /// None if the status already says that the request was not done.

@@ -3,7 +3,9 @@ package dev.ordeal.systems.operations;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.systems.http.HttpSession;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// What the responses to a request mean. A rule with a text goes before one with only a status, and `404` before `4xx`. A response without a rule, or with two
 /// that contradict each other, is unknown.
@@ -71,6 +73,12 @@ public record Statuses(List<Rule> rules) {
             return status.equals(other.status) && text.equals(other.text);
         }
 
+        private String asEntry() {
+            return "%s: [%s]"
+                    .formatted(
+                            meaning.name().toLowerCase(Locale.ROOT), (status + " " + text).strip());
+        }
+
         private static String compact(String text) {
             return text.replaceAll("\\s", "");
         }
@@ -96,7 +104,21 @@ public record Statuses(List<Rule> rules) {
     }
 
     public Optional<Meaning> of(HttpSession.Response response) {
-        return mostSpecific(rules.stream().filter(rule -> rule.matches(response)).toList());
+        return mostSpecific(findMatching(response));
+    }
+
+    /// Names the entries that match a response equally well but give it different meanings, as in
+    /// `ok: [200 changed] and refused: [200 rows]`; empty if there is no such conflict.
+    Optional<String> describeConflict(HttpSession.Response response) {
+        List<Rule> best = keepMostSpecific(findMatching(response));
+        if (best.stream().map(Rule::meaning).distinct().count() < 2) {
+            return Optional.empty();
+        }
+        return Optional.of(best.stream().map(Rule::asEntry).collect(Collectors.joining(" and ")));
+    }
+
+    private List<Rule> findMatching(HttpSession.Response response) {
+        return rules.stream().filter(rule -> rule.matches(response)).toList();
     }
 
     /// The meaning that rules with a text give to each of these errors of GraphQL. The rest of the body says nothing then.
@@ -118,13 +140,13 @@ public record Statuses(List<Rule> rules) {
     }
 
     private static Optional<Meaning> mostSpecific(List<Rule> matching) {
-        int best = matching.stream().mapToInt(Rule::precedence).max().orElse(0);
         List<Meaning> meanings =
-                matching.stream()
-                        .filter(rule -> rule.precedence() == best)
-                        .map(Rule::meaning)
-                        .distinct()
-                        .toList();
+                keepMostSpecific(matching).stream().map(Rule::meaning).distinct().toList();
         return meanings.size() == 1 ? Optional.of(meanings.getFirst()) : Optional.empty();
+    }
+
+    private static List<Rule> keepMostSpecific(List<Rule> matching) {
+        int best = matching.stream().mapToInt(Rule::precedence).max().orElse(0);
+        return matching.stream().filter(rule -> rule.precedence() == best).toList();
     }
 }

@@ -171,6 +171,24 @@ final class OperationsTest {
     }
 
     @Test
+    void aResponseThatMatchesTwoEntriesNamesBoth() throws Exception {
+        String order =
+                "operations: {order: {http: POST /, ok: [200 changed], refused: [200 rows], fail: [2xx]}}";
+
+        assertThat(invoke(order, ORDER, "200 rows changed"))
+                .isInstanceOfSatisfying(
+                        Completion.Unknown.class,
+                        unknown ->
+                                assertThat(unknown.toString())
+                                        .contains(
+                                                "ok: [200 changed]",
+                                                "refused: [200 rows]",
+                                                "HTTP 200 rows changed")
+                                        .doesNotContain("fail"));
+        assertThat(invoke(order, ORDER, "200 rows")).isEqualTo(REFUSED);
+    }
+
+    @Test
     void answersOfOwnOperationsStayAsTheyAre() throws Exception {
         String order = "operations: {order: {http: POST /, result: /data}}";
         assertThat(invoke(order, ORDER, "200 {\"data\": {\"piece\": 3, \"paid\": true}}"))

@@ -169,6 +169,11 @@ public final class ErrorWarnings {
     private Optional<String> adviseOnStatus(HttpOutcome error) {
         int status = error.status();
         boolean isRead = history.f(error.operation()).equals("read");
+        String text = String.valueOf(history.error(error.operation()));
+        if (text.contains(HttpOutcomes.CONFLICT)) {
+            return Optional.of(
+                    "Give each of these entries a text that only its own responses contain");
+        }
         if (isAboutSession(error)) {
             return Optional.of(
                     "A client may have lost its session: if it should log in again then, add  expired: [%s]  under http"
@@ -190,7 +195,7 @@ public final class ErrorWarnings {
                             "If that means that the key has no value, list 404 under absent, and not under fail")
                     : Optional.empty();
         }
-        if (String.valueOf(history.error(error.operation())).startsWith("no /")) {
+        if (text.startsWith("no /")) {
             return Optional.of(
                     "Correct the result of the operation. If such an answer means that there is no value, add  absent: [%s TEXT]  with a text that only such answers have"
                             .formatted(status));

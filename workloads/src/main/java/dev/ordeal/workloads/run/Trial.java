@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.run;
 
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.HttpOutcomes;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.LateWork;
@@ -247,9 +248,12 @@ public final class Trial {
         }
     }
 
-    /// The checks of a description's own operations would notice one that took effect twice.
+    /// Whether to send a failed operation to the next node. The checks of a description's own operations would notice one that took
+    /// effect twice. A response that matches two entries of the description must be shown, and another node's would hide it.
     private boolean mayTryElsewhere(CallResult result) {
-        return result.error() != null
+        String error = result.error();
+        return error != null
+                && !error.contains(HttpOutcomes.CONFLICT)
                 && (workload.own().isEmpty()
                         || result.completion() instanceof Completion.Failed
                         || result.saysNotLeader());

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +74,19 @@ final class PeersIT {
         assertThat(store("/value", BY_ARGUMENTS).ordeal(255, RUN))
                 .contains(
                         "the description cannot read an answer to read: no /value in HTTP 200 {\"k");
+    }
+
+    @Test
+    void aResponseThatMatchesTwoEntriesIsShownByATrial() throws IOException {
+        DescribedService store = store("/{key}", BY_ARGUMENTS);
+        Path description = directory.resolve("ordeal.yaml");
+        Files.writeString(
+                description,
+                Files.readString(description).replace("absent: [", "ok: [200 k1], absent: ["));
+
+        assertThat(store.ordeal(2, "try" + WHERE))
+                .contains("ok: [200 k1]", "absent: [200 \"\"]")
+                .doesNotContain("that was at");
     }
 
     @Test
