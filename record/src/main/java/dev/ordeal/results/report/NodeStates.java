@@ -61,13 +61,28 @@ record NodeStates(ReportedRun run) {
         return elections;
     }
 
-    /// The leader in which a node believes, or else the latest one of the cluster.
+    /// The leader in which a node believes, or else the one of the highest term so far.
     Optional<String> leaderFor(String node, long nanos) {
         return Optional.ofNullable(at(node, nanos).leader)
-                .or(() ->
-                        last(elections().stream().filter(election -> election.atNanos <= nanos))
-                                .map(Election::node))
+                .or(() -> findNewestLeader(nanos).map(Timeline.Leader::leader))
                 .or(() -> seenLeader(nanos));
+    }
+
+    /// Returns the leader of the highest term that a node has logged or answered by this time.
+    private Optional<Timeline.Leader> findNewestLeader(long nanos) {
+        Stream<Timeline.Leader> seen =
+                run.timeline.leaders().stream()
+                        .filter(leader -> leader.leader() != null && leader.term() > 0);
+        Stream<Timeline.Leader> elected =
+                elections().stream()
+                        .map(election ->
+                                new Timeline.Leader(
+                                        election.node, election.event.term(), election.atNanos));
+        return Stream.concat(seen, elected)
+                .filter(leader -> leader.atNanos() <= nanos)
+                .max(
+                        Comparator.comparingLong(Timeline.Leader::term)
+                                .thenComparingLong(Timeline.Leader::atNanos));
     }
 
     State at(String node, long nanos) {
@@ -158,7 +173,18 @@ record NodeStates(ReportedRun run) {
                         .mapToLong(NodeEvent::currentTerm)
                         .reduce(applied == null ? 0 : applied.term(), Math::max);
         NodeEvent.Role role = lastRole(events).orElse(null);
-        if (role != null && role.term() == term && !hasSteppedDown(node, role, nanos)) {
+        Timeline.Leader successor =
+                findNewestLeader(nanos)
+                        .filter(leader ->
+                                role != null
+                                        && role.leads()
+                                        && leader.term() > role.term()
+                                        && !node.equals(leader.leader()))
+                        .orElse(null);
+        if (role != null
+                && role.term() == term
+                && successor == null
+                && !hasSteppedDown(node, role, nanos)) {
             return new State(
                     "last logged as " + role.role() + " in term " + term,
                     role.leads() ? node : role.leader(),
@@ -167,6 +193,11 @@ record NodeStates(ReportedRun run) {
         List<String> parts = new ArrayList<>();
         if (role != null) {
             parts.add("former " + role.role() + " of term " + role.term());
+            if (successor != null) {
+                parts.add(
+                        "succeeded by %s in term %s"
+                                .formatted(successor.leader(), successor.term()));
+            }
         } else if (!elections().isEmpty()) {
             parts.add("not logged as leader");
         } else {
@@ -177,7 +208,7 @@ record NodeStates(ReportedRun run) {
                                             ? "last seen as leader"
                                             : "not seen as leader (" + leader + " was)"));
         }
-        if (term > 0) {
+        if (term > 0 && (successor == null || role == null || term > role.term())) {
             parts.add("reached term " + term);
         }
         outage.ifPresent(down -> parts.add("restarted after " + Descriptions.at(down.fromNanos())));

@@ -100,6 +100,24 @@ final class NodeReportTest {
     }
 
     @Test
+    void aLeaderThatLoggedNoStepDownIsDeposedByALaterTerm() throws IOException {
+        run.leads(10, "n1", 1);
+        run.leads(50, "n2", 2);
+        run.operation(100, "n2", "write", 7);
+        run.applies(102, "n2", 1, 7);
+        run.applies(110, "n1", 1, 8);
+        run.operation(200, "n2", "write", 9);
+        run.operation(300, "n1", "read", 7);
+
+        assertThat(texts("virtual", "commit"))
+                .allSatisfy(text ->
+                        assertThat(text)
+                                .contains("when n2 was last known to lead")
+                                .doesNotContain("when n1 was last known to lead"));
+        assertShows(REGISTER, "former leader of term 1, succeeded by n2 in term 2");
+    }
+
+    @Test
     void aWriteInNoLogLeadsToTheLinesBeforeItsAcknowledgement() throws IOException {
         run.operation(100, "n1", "write", 7);
         run.applies(102, "n1", 1, 7);
