@@ -109,6 +109,15 @@ final class NodeChecks {
     }
 
     private static Finding withTornLines(Finding finding, RunRecord run, ClusterFacts facts) {
+        Applied garbled = facts.garbled().orElse(null);
+        if (garbled != null) {
+            return finding.isViolated()
+                    ? finding
+                    : finding.with(
+                            new Verdict.Undecided(
+                                    "the line of %s for index %s has more words than that of another node, so it is a wrong entry or mixed with other output: write each line with one call, unbuffered"
+                                            .formatted(garbled.node(), garbled.index())));
+        }
         int torn = entryCount(run.logged()) - entryCount(facts.nodes());
         String warning =
                 "commit left out %s that other nodes logged differently, because the log line looked torn"

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ public final class ClusterFacts {
     private final Map<FactKind, Boolean> kinds = new EnumMap<>(FactKind.class);
     private @Nullable LoggedWrites writes;
     private @Nullable Committed log;
+    private @Nullable Applied garbled;
 
     private ClusterFacts(
             History history, List<NodeStreams> nodes, boolean isComplete, long originNanos) {
@@ -35,7 +37,15 @@ public final class ClusterFacts {
     ///
     /// @param originNanos the clock of the facts at time 0 of the history
     public static ClusterFacts logged(History history, List<NodeStreams> nodes, long originNanos) {
-        return new ClusterFacts(history, TornLines.removedFrom(nodes), false, originNanos);
+        TornLines lines = new TornLines(history, nodes, originNanos);
+        ClusterFacts facts = new ClusterFacts(history, lines.wholeFacts(), false, originNanos);
+        facts.garbled = lines.garbled().orElse(null);
+        return facts;
+    }
+
+    /// An entry that was left out because its line ran into other output, although nothing explains that.
+    public Optional<Applied> garbled() {
+        return Optional.ofNullable(garbled);
     }
 
     History history() {

@@ -68,19 +68,40 @@ final class LoggedRulesTest {
             delimiter = '|',
             textBlock =
                     """
-                    k=12              | valid: .*looked torn
-                    k=                | valid: .*looked torn
-                    k=12sent to n2    | valid: .*looked torn
-                    k=123sent to n2   | valid: .*left out 1 entry
-                    k=124             | violated
-                    j=12              | violated
-                    =                 | violated
+                    k=12              | dies      | valid: .*looked torn
+                    k=                | dies      | valid: .*looked torn
+                    k=12sent to n2    | dies      | valid: .*looked torn
+                    k=123sent to n2   | dies      | valid: .*left out 1 entry
+                    k=124             | dies      | violated
+                    j=12              | dies      | violated
+                    =                 | dies      | violated
+                    k=12started again | restarted | valid: .*looked torn
+                    k=12              | disk      | valid: .*looked torn
+                    k=12              | nothing   | violated
+                    k=1230            | nothing   | violated
+                    k=1230            | dies      | violated
+                    k=12              | dies late | violated
+                    k=12sent to n2    | nothing   | undecided
                     """)
-    void aTornLineIsNoDivergence(String entry, String verdict) throws IOException {
+    void aLineIsTornOnlyWhereItsWriteWasCut(String entry, String fate, String verdict)
+            throws IOException {
         LoggedRun run = new LoggedRun(folder, Rule.APPLIED_ONCE);
+        LoggedRun.NODES.forEach(node -> run.log(node, "applies 1: k=12"));
+        if (fate.equals("restarted")) {
+            run.restart("n1");
+        } else if (fate.equals("disk")) {
+            run.fault("n1", "disk");
+        }
         for (String node : LoggedRun.NODES) {
-            run.log(node, "applies 1: k=12");
             run.log(node, "applies 2: " + (node.equals("n1") ? entry : "k=123"));
+        }
+        if (fate.equals("dies")) {
+            run.restart("n1");
+        }
+        LoggedRun.NODES.forEach(node -> run.log(node, "applies 3: k=7"));
+        if (fate.equals("dies late")) {
+            run.restart("n1");
+            run.log("n1", "applies 4: k=8");
         }
 
         assertThat(LoggedRun.judge("commit", run.end())).containsPattern("^" + verdict);
@@ -129,7 +150,8 @@ final class LoggedRulesTest {
                     votes for 2 in 3, pause, wait, restart, starts in 3 with 0     | violated: a node forgot its vote
                     is follower in 3, wait, restart, is candidate in 1             | violated: a node went back
                     is follower in 3, is follower in 2                             | violated: a node went back
-                    is follower in 12, is follower in 1                            | valid
+                    is follower in 12, is follower in 1                            | violated: a node went back
+                    is follower in 12, is follower in 1, restart                   | valid
                     votes for n2 in 3, restart, starts in 2 with n1, votes in 3    | valid
                     votes for n2 in 3, disk, restart, starts in 3 with none        | valid
                     votes for n2 in 3, wait, file, restart, starts in 0 with none  | valid
