@@ -8,10 +8,13 @@ import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.linear.Descriptions;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /// Checks that the cluster answers again, and its nodes agree, within a time after the last fault was lifted.
@@ -140,7 +143,33 @@ final class Progress {
                             .formatted(left, since, kind));
         } else {
             String never = "no %s was answered in the %s after %s".formatted(kind, left, since);
-            violated(never, unanswered);
+            findUnaskedNode(kind)
+                    .ifPresentOrElse(
+                            node -> open.add("%s, but none was sent to %s".formatted(never, node)),
+                            () -> violated(never, unanswered));
         }
+    }
+
+    /// Finds a node that takes operations of this kind and has answered others since the healing, but got none of this kind. It
+    /// may be the leader.
+    private Optional<String> findUnaskedNode(String kind) {
+        Set<String> askedBefore = new HashSet<>();
+        Set<String> askedSince = new HashSet<>();
+        Set<String> answering = new TreeSet<>();
+        for (int i = 0; i < history.size(); i++) {
+            String node = history.node(i);
+            boolean isAfterHealing = history.invokedNanos(i) >= healed;
+            if (node == null) {
+                continue;
+            }
+            if (Operation.reads(history.f(i), history.argument(i)) == kind.equals("read")) {
+                (isAfterHealing ? askedSince : askedBefore).add(node);
+            } else if (isAfterHealing && history.outcome(i) == Outcome.OK) {
+                answering.add(node);
+            }
+        }
+        return answering.stream()
+                .filter(node -> askedBefore.contains(node) && !askedSince.contains(node))
+                .findFirst();
     }
 }

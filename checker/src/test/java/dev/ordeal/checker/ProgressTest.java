@@ -71,6 +71,32 @@ class ProgressTest {
         assertThat(verdict.sentence()).contains("took 6 s, more than the allowed 5 s");
     }
 
+    /// n2 takes a write before the load ends, and answers a read afterwards. Then one node refuses a write.
+    private static Verdict judgeWriteRefusedBy(String node) {
+        HistoryBuilder builder = new HistoryBuilder();
+        builder.invoke(0, 0L, "write", "k", new Result.Value("a"), "n2", null);
+        builder.ok(1, 0L, new Result.Unknown());
+        builder.nemesis(NemesisCodec.read(2 * SECOND, "phase", Map.of("phase", "heal")));
+        builder.invoke(3 * SECOND, 0L, "read", "k", new Result.Unknown(), "n2", null);
+        builder.ok(3 * SECOND, 0L, new Result.Value("a"));
+        builder.invoke(4 * SECOND, 1L, "write", "k", new Result.Value("b"), node, null);
+        builder.fail(4 * SECOND, 1L, "not the leader");
+        builder.nemesis(NemesisCodec.read(9 * SECOND, "phase", Map.of("phase", "end")));
+        return Progress.check(
+                        new RunRecord(
+                                builder.build(),
+                                List.of(),
+                                List.of("progress"),
+                                new Expectations(List.of(), 0, 0, 5 * SECOND)))
+                .verdict();
+    }
+
+    @Test
+    void aClusterIsNotAccusedIfANodeThatAnswersGotNoWrite() {
+        assertThat(judgeWriteRefusedBy("n1")).isInstanceOf(Verdict.Undecided.class);
+        assertThat(judgeWriteRefusedBy("n2")).isInstanceOf(Verdict.Violated.class);
+    }
+
     @Test
     void aClusterThatNeverAnswersReadsIsViolated() {
         Verdict verdict = verdict(4, false);

@@ -1,12 +1,17 @@
 package dev.ordeal.workloads.run;
 
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.workloads.workload.Workload;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +26,7 @@ final class Demands {
     private static final long PAUSES_OF_KINDS = 5;
 
     private final Workload workload;
+    private final Cluster cluster;
     private final Clients clients;
     private final List<Operation> planned;
     private final boolean slowsDown;
@@ -33,7 +39,13 @@ final class Demands {
     /// The key of the change that the latest round has made; null if it has made none.
     private @Nullable String changedKey;
 
-    Demands(Workload workload, Clients clients, List<Operation> planned, boolean slowsDown) {
+    Demands(
+            Workload workload,
+            Cluster cluster,
+            Clients clients,
+            List<Operation> planned,
+            boolean slowsDown) {
+        this.cluster = cluster;
         this.workload = workload;
         this.clients = clients;
         this.planned = planned;
@@ -42,9 +54,9 @@ final class Demands {
 
     /// @param readsFirstUntilNanos until then, a key is changed only after it was read, because a change would hide that the key
     /// had lost its value. Afterwards, changes get their turn in a cluster that answers no reads.
-    Round round(long beganNanos, long readsFirstUntilNanos) {
+    Round round(long beganNanos, long readsFirstUntilNanos, Routing routing) {
         changedKey = null;
-        return new Round(beganNanos, readsFirstUntilNanos);
+        return new Round(beganNanos, readsFirstUntilNanos, routing);
     }
 
     Optional<String> changedKey() {
@@ -57,18 +69,74 @@ final class Demands {
     }
 
     /// @param needsEach whether each kind must be answered; otherwise any one will do
-    Kinds ofKinds(long beganNanos, boolean needsEach) {
-        return new Kinds(beganNanos, needsEach);
+    Kinds ofKinds(long beganNanos, boolean needsEach, Routing routing) {
+        return new Kinds(beganNanos, needsEach, routing);
+    }
+
+    /// Returns the routing for demands that come before or during the load. It departs from the turn of the clients only
+    /// for a neglected node, so that a stored plan meets its faults in the same state.
+    Routing routeInTurn() {
+        return new Routing(Optional::empty, /* movesClients= */ false);
+    }
+
+    /// Returns the routing for the demands after the load, on which the check `progress` rests.
+    Routing routeToEveryNode(Supplier<Optional<NodeId>> leader) {
+        return new Routing(leader, /* movesClients= */ workload.own().isEmpty());
+    }
+
+    /// Selects the clients for the demands of one round.
+    final class Routing {
+        private final Supplier<Optional<NodeId>> leader;
+
+        /// Whether a client may go to a node that has none, and stay there.
+        private final boolean movesClients;
+
+        private final Map<String, DemandTargets> targetsByKind = new HashMap<>();
+
+        private Routing(Supplier<Optional<NodeId>> leader, boolean movesClients) {
+            this.leader = leader;
+            this.movesClients = movesClients;
+        }
+
+        /// Returns the client that must now send the demand; empty if none is free.
+        private Optional<ClientSlot> selectClient(Operation demand) {
+            ClientSlot inTurn = clients.free(nextClient++, demand).orElse(null);
+            if (inTurn == null) {
+                return Optional.empty();
+            }
+            List<NodeId> nodes = cluster.clientNodes();
+            List<NodeId> available =
+                    nodes.stream()
+                            .filter(node -> cluster.serves(node, demand.f()))
+                            .filter(node ->
+                                    clients.freeAt(node).isPresent()
+                                            || (movesClients && !clients.hasClientOf(node)))
+                            .toList();
+            DemandTargets targets =
+                    targetsByKind.computeIfAbsent(
+                            demand.f(), kind -> new DemandTargets(nodes.size()));
+            NodeId target =
+                    targets.choose(available, leader.get().orElse(null)).orElse(inTurn.node());
+            targets.noteAsked(target);
+            ClientSlot client =
+                    target.equals(inTurn.node()) ? inTurn : clients.freeAt(target).orElse(inTurn);
+            if (!client.node().equals(target)) {
+                client.moveTo(target);
+            }
+            return Optional.of(client);
+        }
     }
 
     /// The demands of a workload that the system brings, where nobody knows what reads and what changes.
     final class Kinds {
         private final long beganNanos;
         private final boolean needsEach;
+        private final Routing routing;
         private final Set<String> unanswered = new HashSet<>();
         private long dueNanos = Long.MIN_VALUE;
 
-        private Kinds(long beganNanos, boolean needsEach) {
+        private Kinds(long beganNanos, boolean needsEach, Routing routing) {
+            this.routing = routing;
             this.beganNanos = beganNanos;
             this.needsEach = needsEach;
             planned.subList(next, planned.size()).forEach(demand -> unanswered.add(demand.f()));
@@ -89,7 +157,7 @@ final class Demands {
 
         private void begin(int place) {
             Operation demand = planned.get(place);
-            clients.free(nextClient++, demand)
+            routing.selectClient(demand)
                     .ifPresent(slot -> {
                         next = place + 1;
                         clients.send(slot, demand, result -> ended(demand, result));
@@ -107,11 +175,13 @@ final class Demands {
     final class Round {
         private final long beganNanos;
         private final long readsFirstUntilNanos;
+        private final Routing routing;
         private final Set<Operation> answeredReads = new HashSet<>();
         private boolean isChanged;
         private long dueNanos = Long.MIN_VALUE;
 
-        private Round(long beganNanos, long readsFirstUntilNanos) {
+        private Round(long beganNanos, long readsFirstUntilNanos, Routing routing) {
+            this.routing = routing;
             this.beganNanos = beganNanos;
             this.readsFirstUntilNanos = readsFirstUntilNanos;
         }
@@ -146,7 +216,7 @@ final class Demands {
         }
 
         private void begin(Operation operation) {
-            clients.free(nextClient++, operation)
+            routing.selectClient(operation)
                     .ifPresent(
                             slot -> clients.begin(slot, operation, end -> ended(operation, end)));
         }

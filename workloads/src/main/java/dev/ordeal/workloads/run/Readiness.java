@@ -3,6 +3,7 @@ package dev.ordeal.workloads.run;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.cluster.Scheduler;
@@ -32,13 +33,20 @@ final class Readiness {
     private final Polling polling;
     private final Clients clients;
     private final Recorder recorder;
+    private final LeaderWatch leaders;
     private final Demands demands;
     private @Nullable TemplateLoad templates;
 
     /// The first node that ended while the cluster began to answer; null: none.
     private NemesisEvent.@Nullable NodeFailed endedAtStart;
 
-    Readiness(Scenario scenario, Cluster cluster, Clients clients, Recorder recorder) {
+    Readiness(
+            Scenario scenario,
+            Cluster cluster,
+            Clients clients,
+            Recorder recorder,
+            LeaderWatch leaders) {
+        this.leaders = leaders;
         this.spec = scenario.spec();
         this.workload = spec.workload();
         this.plan = scenario.plan();
@@ -51,6 +59,7 @@ final class Readiness {
         this.demands =
                 new Demands(
                         workload,
+                        cluster,
                         clients,
                         plan.demands(),
                         spec.cluster() != RunSpec.ClusterKind.SIM);
@@ -117,13 +126,17 @@ final class Readiness {
     }
 
     /// Waits for a leader and for the first answers. Fails with a [RunException] if they do not come.
-    CompletableFuture<Void> awaitFirstAnswers(LeaderWatch leaders) {
+    CompletableFuture<Void> awaitFirstAnswers() {
         // A program that buffers its log may lead long before the line appears.
         boolean awaitsLeader = cluster.tellsLeaders() && !spec.findsLeaderInLogs();
         return polling.until(startPatience(), () -> !awaitsLeader || leaders.last().isPresent())
                 .thenCompose(led ->
                         templates == null
-                                ? demand(startPatience(), 0, /* afterFaults= */ false)
+                                ? demand(
+                                        startPatience(),
+                                        0,
+                                        /* afterFaults= */ false,
+                                        demands.routeInTurn())
                                 : completedFuture(true))
                 // A server that sends only GraphQL errors has started, and gets a verdict.
                 .thenApply(answered -> answered || clients.answers.hasGraphQlError())
@@ -159,7 +172,10 @@ final class Readiness {
                         .or(now -> isLoadOver.getAsBoolean() || !demands.canSpareSome());
         return cluster.restart()
                 .thenCompose(restarted -> allReportStatus(isOver))
-                .thenCompose(reported -> reported ? awaitAnswers(isOver) : completedFuture(false));
+                .thenCompose(reported ->
+                        reported
+                                ? awaitAnswers(isOver, demands.routeInTurn())
+                                : completedFuture(false));
     }
 
     private CompletableFuture<Boolean> allReportStatus(LongPredicate isOver) {
@@ -175,10 +191,20 @@ final class Readiness {
                 });
     }
 
-    /// Completes with whether the healed cluster answered a read and a change within the time limit.
+    /// Completes with whether the cluster answered a read and a change after the load, within the time limit.
     CompletableFuture<Boolean> awaitAnswers(LongPredicate isOver) {
+        // The recorded seeds of the simulator depend on the order of its operations, and it has
+        // time to ask every node.
+        boolean asksLeaderFirst = spec.cluster() != RunSpec.ClusterKind.SIM;
+        return awaitAnswers(
+                isOver,
+                demands.routeToEveryNode(
+                        () -> leaders.last().filter(name -> asksLeaderFirst).map(NodeId::new)));
+    }
+
+    private CompletableFuture<Boolean> awaitAnswers(LongPredicate isOver, Demands.Routing routing) {
         return templates == null
-                ? demand(isOver, healingNanos() / 2, /* afterFaults= */ true)
+                ? demand(isOver, healingNanos() / 2, /* afterFaults= */ true, routing)
                 : polling.until(isOver, templates::advanceDrivers);
     }
 
@@ -189,12 +215,15 @@ final class Readiness {
 
     /// @param readsFirstNanos for how long a key is changed only after it was read
     private CompletableFuture<Boolean> demand(
-            LongPredicate isOver, long readsFirstNanos, boolean afterFaults) {
+            LongPredicate isOver,
+            long readsFirstNanos,
+            boolean afterFaults,
+            Demands.Routing routing) {
         long began = scheduler.nanos();
         LongPredicate round =
                 workload.own().isPresent()
-                        ? demands.ofKinds(began, afterFaults)::advance
-                        : demands.round(began, began + readsFirstNanos)::advance;
+                        ? demands.ofKinds(began, afterFaults, routing)::advance
+                        : demands.round(began, began + readsFirstNanos, routing)::advance;
         return polling.until(isOver, () -> round.test(scheduler.nanos()));
     }
 

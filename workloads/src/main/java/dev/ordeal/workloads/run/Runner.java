@@ -80,7 +80,7 @@ public final class Runner {
         boolean recordsGaps = cluster.tellsLeaders() && !scenario.spec().nodesRecordElections();
         leaders = new LeaderWatch(cluster, recorder, recordsGaps);
         clients = Clients.of(scenario, cluster, recorder);
-        readiness = new Readiness(scenario, cluster, clients, recorder);
+        readiness = new Readiness(scenario, cluster, clients, recorder, leaders);
         keys = new RunKeys(scenario, cluster, clients, recorder, readiness);
         healing = new Healing(scenario, cluster, clients, recorder, readiness, keys, checkPrograms);
         traffic = new Traffic(scenario, scheduler, clients, keys, readiness, healing);
@@ -102,7 +102,7 @@ public final class Runner {
                 cluster.start()
                         .thenRun(leaders::start)
                         .thenCompose(started -> readiness.open())
-                        .thenCompose(opened -> readiness.awaitFirstAnswers(leaders))
+                        .thenCompose(opened -> readiness.awaitFirstAnswers())
                         .thenCompose(answered -> keys.prepare())
                         .exceptionally(this::handleFailedStart));
     }
