@@ -3,7 +3,6 @@ package dev.ordeal.systems.rows;
 import dev.ordeal.checker.serial.RowChange;
 import dev.ordeal.checker.serial.RowsRead;
 import dev.ordeal.nemesis.client.Completion;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.systems.operations.Database;
 import dev.ordeal.systems.rows.Catalog.Table;
 import dev.ordeal.systems.sql.Jdbc;
@@ -46,7 +45,7 @@ public final class RowReader implements AutoCloseable {
 
     /// @param isIgnored by the name of a table
     /// @param ownsDatabase whether the database certainly ends with the run. Otherwise this only reads
-    /// @param readsPlainly see [ReplaySetting#TABLES_ARE_READ_PLAINLY]
+    /// @param readsPlainly see [dev.ordeal.nemesis.system.ReplaySetting#TABLES_ARE_READ_PLAINLY]
     public RowReader(Predicate<String> isIgnored, boolean ownsDatabase, boolean readsPlainly) {
         this.readsPlainly = readsPlainly;
         this.isIgnored = isIgnored;
