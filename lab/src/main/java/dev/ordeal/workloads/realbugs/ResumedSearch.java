@@ -111,7 +111,7 @@ final class ResumedSearch {
             JsonNode discovery = summary.path("discoveries").get(findings.size());
             Path run = Path.of(discovery.path("run").asText());
             Path plan = new RunDirectory(run).plan();
-            int nodes = PlanJson.read(PlanJson.parse(plan)).spec().nodes();
+            int nodes = PlanJson.read(plan).spec().nodes();
             findings.add(
                     new Finding(
                             Plural.plain(nodes, "node")

@@ -96,7 +96,7 @@ final class PlanJsonTest {
         Path file = directory.resolve("plan.json");
 
         PlanJson.write(scenario, file);
-        Scenario read = PlanJson.read(PlanJson.parse(file));
+        Scenario read = PlanJson.read(file);
 
         assertThat(read.equals(scenario)).isTrue();
         assertThat(read.plan().arrivals()).isInstanceOf(ArrivalList.class);

@@ -387,6 +387,11 @@ public final class PlanJson {
         return read(parse(text));
     }
 
+    /// Reads a scenario from a file, as [#read(String)] does from its text.
+    public static Scenario read(Path file) throws IOException {
+        return read(parse(file));
+    }
+
     /// Reads a scenario from a [parsed][#parse] plan, which it modifies.
     public static Scenario read(ObjectNode json) {
         OldPlans.convert(json);
