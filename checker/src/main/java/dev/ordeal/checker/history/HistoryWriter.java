@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.api.Internal;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// killed run loses at most the end of its last line.
 public final class HistoryWriter implements HistoryLog, AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final int USUAL_LINE_LENGTH = 160;
 
     private final OutputStream out;
     private long index;
@@ -145,26 +146,42 @@ public final class HistoryWriter implements HistoryLog, AutoCloseable {
 
     /// @param more names, each followed by its value; null and [Result.Unknown] are left out
     private void line(long nanos, Object process, String type, String f, @Nullable Object... more) {
-        Map<String, @Nullable Object> line = new LinkedHashMap<>();
-        line.put("index", index++);
-        line.put("time", nanos);
-        line.put("process", process);
-        line.put("type", type);
-        line.put("f", f);
-        for (int i = 0; i < more.length; i += 2) {
-            Object value = more[i + 1];
-            if (value != null && !(value instanceof Result.Unknown)) {
-                String name = String.valueOf(more[i]);
-                line.put(name, value instanceof Result.Value(Object given) ? given : value);
-            }
-        }
-        line.putAll(responses.fields());
+        Responses ofLine = responses;
         responses = Responses.NONE;
+        StringBuilder line = new StringBuilder(USUAL_LINE_LENGTH);
+        line.append("{\"index\":").append(index++).append(",\"time\":").append(nanos);
         try {
-            out.write((MAPPER.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8));
+            appendField(line, "process", process);
+            appendField(line, "type", type);
+            appendField(line, "f", f);
+            for (int i = 0; i < more.length; i += 2) {
+                Object value = more[i + 1];
+                if (value != null && !(value instanceof Result.Unknown)) {
+                    Object plain = value instanceof Result.Value(Object given) ? given : value;
+                    appendField(line, String.valueOf(more[i]), plain);
+                }
+            }
+            for (Map.Entry<String, Object> field : ofLine.fields().entrySet()) {
+                appendField(line, field.getKey(), field.getValue());
+            }
+            out.write(line.append("}\n").toString().getBytes(StandardCharsets.UTF_8));
             out.flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Appends a field whose name needs no escaping. Texts and integers bypass the mapper, which would take most of a fast run's time.
+    private static void appendField(StringBuilder line, String name, @Nullable Object value)
+            throws IOException {
+        line.append(",\"").append(name).append("\":");
+        if (value instanceof String text) {
+            JsonStringEncoder.getInstance().quoteAsString(text, line.append('"'));
+            line.append('"');
+        } else if (value instanceof Long number) {
+            line.append(number.longValue());
+        } else {
+            line.append(MAPPER.writeValueAsString(value));
         }
     }
 

@@ -57,7 +57,18 @@ public final class EventLoop implements Drive {
         after(0, () -> stopping = true);
     }
 
-    private record Task(long atNanos, long number, Runnable runnable) implements Delayed {
+    /// Not a record, because cancelling a task compares it with all others that wait, and that is quickest by identity.
+    private static final class Task implements Delayed {
+        private final long atNanos;
+        private final long number;
+        private final Runnable runnable;
+
+        Task(long atNanos, long number, Runnable runnable) {
+            this.atNanos = atNanos;
+            this.number = number;
+            this.runnable = runnable;
+        }
+
         @Override
         public long getDelay(TimeUnit unit) {
             return unit.convert(atNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
