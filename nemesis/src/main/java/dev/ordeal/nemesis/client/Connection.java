@@ -11,6 +11,18 @@ public interface Connection extends AutoCloseable {
     /// The name under which the nodes will record the next operation; empty if they do not record it.
     Optional<OperationId> identify(Operation operation);
 
+    /// Whether its client has been opened. If not, the next [#call] opens it first, within its own timeout.
+    @Internal
+    default boolean isOpen() {
+        return true;
+    }
+
+    /// Opens its client without blocking. Completes like [#call], but only with [Completion.Ok] or [Completion.Failed].
+    @Internal
+    default void open(Duration limit, Consumer<Completion> onCompletion) {
+        onCompletion.accept(Completion.done());
+    }
+
     /// Begins an operation without blocking. It completes exactly once, within the time-out (apart from scheduling), on any thread.
     void call(Operation operation, Duration timeout, Consumer<Completion> onCompletion);
 

@@ -16,15 +16,18 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Drives a blocking [Client] on its own virtual thread. An exception is an unknown outcome, except a [ClusterException], which ends the
-/// run. If a client exceeds its time-out, the operation is unknown and the thread is interrupted.
+/// run. If a client exceeds its time-out, the operation is unknown and the thread is interrupted. An operation whose client did not
+/// open has failed, because it was never sent.
 final class ClientConnection implements Connection {
     /// A client that respects its time-out can best explain the missing response, so it gets a little more time.
     private static final long GRACE_NANOS = 100_000_000;
+
+    private static final String NOT_OPENED = "no client could be opened: ";
 
     private final Scheduler scheduler;
     private final Callable<Client> opener;
@@ -66,6 +69,23 @@ final class ClientConnection implements Connection {
     @Override
     public Optional<OperationId> identify(Operation operation) {
         return evidence == null ? Optional.empty() : evidence.identify(process, operation, changes);
+    }
+
+    @Override
+    public boolean isOpen() {
+        return client != null;
+    }
+
+    @Override
+    public void open(Duration limit, Consumer<Completion> onCompletion) {
+        begin(
+                opened -> Completion.done(),
+                limit,
+                outcome ->
+                        onCompletion.accept(
+                                outcome instanceof Completion.Unknown(String why)
+                                        ? new Completion.Failed(NOT_OPENED + why)
+                                        : outcome));
     }
 
     @Override
@@ -126,37 +146,54 @@ final class ClientConnection implements Connection {
         Completion by(Client client) throws Exception;
     }
 
+    /// How far an attempt has come. Its thread and its timer compete for each step, so an attempt that was reported as not sent never is.
+    private enum Stage {
+        NOT_SENT,
+        SENT,
+        OVER
+    }
+
     private void begin(Attempt attempt, Duration timeout, Consumer<Completion> onCompletion) {
-        AtomicBoolean over = new AtomicBoolean();
-        Runnable hangs =
+        AtomicReference<Stage> stage = new AtomicReference<>(Stage.NOT_SENT);
+        Runnable giveUp =
                 () -> {
-                    if (over.compareAndSet(false, true)) {
+                    Stage reached = stage.getAndSet(Stage.OVER);
+                    if (reached != Stage.OVER) {
                         thread.shutdownNow();
-                        String waited = "no answer within " + timeout.toMillis() + " ms";
-                        onCompletion.accept(
-                                new Completion.Unknown(waited + ", and the client hangs"));
+                        onCompletion.accept(timedOut(reached, timeout));
                     }
                 };
-        Cancellable late = scheduler.after(timeout.toNanos() + GRACE_NANOS, hangs);
+        Cancellable timer = scheduler.after(timeout.toNanos() + GRACE_NANOS, giveUp);
         try {
             thread.execute(() -> {
-                Completion completion = carriedOut(attempt);
-                if (over.compareAndSet(false, true)) {
-                    scheduler.after(0, late::cancel);
+                Completion completion = runGuarded(attempt, stage);
+                if (stage.getAndSet(Stage.OVER) != Stage.OVER) {
+                    scheduler.after(0, timer::cancel);
                     onCompletion.accept(completion);
                 }
             });
         } catch (RejectedExecutionException e) {
-            if (over.compareAndSet(false, true)) {
-                late.cancel();
+            if (stage.getAndSet(Stage.OVER) != Stage.OVER) {
+                timer.cancel();
                 onCompletion.accept(new Completion.Failed("the client is closed"));
             }
         }
     }
 
-    private Completion carriedOut(Attempt attempt) {
+    private Completion timedOut(Stage reached, Duration timeout) {
+        long millis = timeout.toMillis();
+        if (reached == Stage.SENT) {
+            return new Completion.Unknown(
+                    "no answer within " + millis + " ms, and the client hangs");
+        }
+        return new Completion.Failed(
+                (isOpen() ? "not sent: " : NOT_OPENED) + "timed out after " + millis + " ms");
+    }
+
+    /// Runs an attempt, and ends the run if the client throws an error.
+    private Completion runGuarded(Attempt attempt, AtomicReference<Stage> stage) {
         try {
-            return answered(attempt);
+            return openAndRun(attempt, stage);
         } catch (LinkageError | AssertionError | VirtualMachineError e) {
             return broken(new ClusterException("the client of the system is broken: " + e, e));
         }
@@ -172,18 +209,21 @@ final class ClientConnection implements Connection {
         return new Completion.Unknown(said(e));
     }
 
-    private Completion answered(Attempt attempt) {
+    private Completion openAndRun(Attempt attempt, AtomicReference<Stage> stage) {
         Client open = client;
         if (open == null) {
             try {
                 open = opener.call();
             } catch (Exception e) {
-                return new Completion.Failed("no client could be opened: " + said(e));
+                return new Completion.Failed(NOT_OPENED + said(e));
             }
             client = open;
             if (closed) {
                 open.close();
             }
+        }
+        if (!stage.compareAndSet(Stage.NOT_SENT, Stage.SENT)) {
+            return new Completion.Failed("its time was over");
         }
         try {
             return attempt.by(open);

@@ -15,6 +15,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -154,6 +155,43 @@ final class ClientConnectionTest {
         interrupted.await();
         connection.close();
         closed.await();
+    }
+
+    @Test
+    void anOperationWhoseClientOpensTooLateFailsAndIsNeverSent() throws InterruptedException {
+        Semaphore mayOpen = new Semaphore(0);
+        CompletableFuture<Thread> threadOfClient = new CompletableFuture<>();
+        AtomicInteger sent = new AtomicInteger();
+        ClientConnection connection =
+                connection(
+                        () -> {
+                            threadOfClient.complete(Thread.currentThread());
+                            mayOpen.acquireUninterruptibly();
+                            return client(operation -> Completion.done(sent.incrementAndGet()));
+                        },
+                        null);
+
+        assertThat(call(connection, SHORT)).isInstanceOf(Completion.Failed.class);
+
+        mayOpen.release();
+        threadOfClient.join().join();
+        assertThat(sent).hasValue(0);
+    }
+
+    @Test
+    void aClientCanBeOpenedWithoutAnOperation() {
+        AtomicInteger sent = new AtomicInteger();
+        ClientConnection connection =
+                connection(
+                        () -> client(operation -> Completion.done(sent.incrementAndGet())), null);
+        CompletableFuture<Completion> opened = new CompletableFuture<>();
+        assertThat(connection.isOpen()).isFalse();
+
+        connection.open(WAIT, opened::complete);
+
+        assertThat(loop.runUntil(opened)).isInstanceOf(Completion.Ok.class);
+        assertThat(connection.isOpen()).isTrue();
+        assertThat(sent).hasValue(0);
     }
 
     @Test

@@ -70,6 +70,15 @@ final class ClientSlot implements AutoCloseable {
         paused = false;
     }
 
+    boolean hasConnection() {
+        return connection != null;
+    }
+
+    /// Whether it has a connection whose client has been opened.
+    boolean isOpen() {
+        return connection != null && connection.isOpen();
+    }
+
     Connection begin() {
         busy = true;
         Connection open = connection;

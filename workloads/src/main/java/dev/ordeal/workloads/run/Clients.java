@@ -22,11 +22,13 @@ import dev.ordeal.workloads.workload.LastSeen;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -62,8 +64,10 @@ final class Clients implements AutoCloseable {
     /// So many of those take operations in turn. The others only step in for a busy one.
     private final int regular;
 
-    /// The open operations, in the order in which they began; at most one for each client.
-    private final List<Call> open = new ArrayList<>();
+    /// The open operations, in the order in which they began.
+    private final Map<ClientSlot, Call> open = new LinkedHashMap<>();
+
+    private final ClientOpener opener;
 
     private final LastSeen seen = new LastSeen();
     final Retries retries;
@@ -115,6 +119,7 @@ final class Clients implements AutoCloseable {
         this.spec = spec;
         this.scheduler = cluster.scheduler();
         this.recorder = recorder;
+        this.opener = new ClientOpener(spec, scheduler, recorder::wasDisturbed);
         this.answers = new AnswerLog(spec.workload());
         this.retries = new Retries(cluster, recorder, spec.timeout());
         boolean usesTemplates = spec.workload().own().filter(OwnLoad::usesTemplates).isPresent();
@@ -215,7 +220,8 @@ final class Clients implements AutoCloseable {
     }
 
     private void recordFlow(Map<String, @Nullable Object> flow) {
-        if (open.stream().anyMatch(call -> Objects.equals(call.process, flow.get("process")))) {
+        if (open.values().stream()
+                .anyMatch(call -> Objects.equals(call.process, flow.get("process")))) {
             recorder.flow(flow);
         }
     }
@@ -227,13 +233,34 @@ final class Clients implements AutoCloseable {
     }
 
     boolean idle() {
-        return open.isEmpty();
+        return open.isEmpty() && opener.count() == 0;
+    }
+
+    /// Opens the regular clients ahead of the load, if that [is slow][ClientOpener#isSlow]. One that fails tries again for its first
+    /// operation.
+    CompletableFuture<Void> openIfSlow() {
+        List<CompletableFuture<Completion>> outcomes = new ArrayList<>();
+        for (ClientSlot slot :
+                opener.isSlow() ? slots.subList(0, regular) : List.<ClientSlot>of()) {
+            if (slot.free() && !slot.hasConnection()) {
+                CompletableFuture<Completion> opened = new CompletableFuture<>();
+                outcomes.add(opened);
+                opener.open(
+                        slot,
+                        slot.begin(),
+                        outcome -> {
+                            slot.end(outcome);
+                            opened.complete(outcome);
+                        });
+            }
+        }
+        return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new));
     }
 
     /// Selects a client for an operation: the preferred one or, if that is not free, the next free one of the same kind
     /// ([RunSpec#onlyReads]).
     Optional<ClientSlot> free(int preferred, Operation operation) {
-        if (open.size() >= mostOpen) {
+        if (open.size() + opener.count() >= Math.min(mostOpen, slots.size())) {
             return Optional.empty();
         }
         boolean onlyReads = onlyReads(preferred % regular);
@@ -331,20 +358,56 @@ final class Clients implements AutoCloseable {
         if (!slot.free()) {
             throw new IllegalStateException("process " + slot.process() + " is not free");
         }
-        Operation operation = spec.workload().begin(planned, seen);
         Connection connection = slot.begin();
+        if (!opener.mustOpen(connection)) {
+            send(invoke(slot, connection, planned, again, then), connection, extra);
+            return;
+        }
+        opener.open(
+                slot,
+                connection,
+                opened -> {
+                    Call call = invoke(slot, connection, planned, again, then);
+                    if (opened instanceof Completion.Ok) {
+                        send(call, connection, extra);
+                    } else {
+                        end(call, opened);
+                    }
+                });
+    }
+
+    /// Records the beginning of an operation.
+    private Call invoke(
+            ClientSlot slot,
+            Connection connection,
+            Operation planned,
+            List<Retry> again,
+            Consumer<CallResult> then) {
+        Operation operation = spec.workload().begin(planned, seen);
         Optional<OperationId> id = connection.identify(operation);
         Call call = new Call(slot, slot.process(), operation, scheduler.nanos(), id, again, then);
-        open.add(call);
+        open.put(slot, call);
         recorder.leaseProbe.noteBegun(slot.node(), operation, call.beganNanos);
         recorder.invoke(call.process, operation, slot.node().name(), id);
-        Consumer<Completion> onOutcome = outcome -> end(call, outcome);
+        return call;
+    }
+
+    private void send(Call call, Connection connection, Duration extra) {
+        // In real time, an answer may wait for the scheduler's thread. The history gets the time at
+        // which it came.
+        boolean notesTime = spec.cluster().isRealTime() && call.retries.isEmpty();
         Consumer<Completion> onAnswer =
-                answer ->
-                        scheduler.after(
-                                0,
-                                () -> retries.after(DeepResults.storable(answer), call, onOutcome));
-        connection.call(operation, timeout(operation).plus(extra), onAnswer);
+                answer -> {
+                    long answeredNanos = notesTime ? scheduler.nanos() : Recorder.NOW;
+                    Consumer<Completion> onOutcome = outcome -> end(call, outcome, answeredNanos);
+                    var unused =
+                            scheduler.after(
+                                    0,
+                                    () ->
+                                            retries.after(
+                                                    DeepResults.storable(answer), call, onOutcome));
+                };
+        connection.call(call.operation, timeout(call.operation).plus(extra), onAnswer);
     }
 
     private Duration timeout(Operation operation) {
@@ -361,13 +424,18 @@ final class Clients implements AutoCloseable {
     void waitAsUsual() {
         if (longTimeout != null) {
             longTimeout = null;
-            List<Call> waiting = List.copyOf(open);
+            List<Call> waiting = List.copyOf(open.values());
             var unused = scheduler.after(spec.operationTimeout().toNanos(), () -> giveUp(waiting));
         }
     }
 
     private void end(Call call, Completion completion) {
-        if (!open.remove(call)) {
+        end(call, completion, Recorder.NOW);
+    }
+
+    /// @param answeredNanos the scheduler's time at which the client had the outcome, or [Recorder#NOW]
+    private void end(Call call, Completion completion, long answeredNanos) {
+        if (!open.remove(call.slot, call)) {
             return; // The operation was already ended as unknown.
         }
         switch (completion) {
@@ -381,6 +449,9 @@ final class Clients implements AutoCloseable {
             case Completion.Failed(var why) -> {
                 failed++;
                 failuresSinceAnswer++;
+                if (!call.slot.isOpen()) {
+                    opener.noteUnopened(scheduler.nanos() - call.beganNanos);
+                }
                 failures.put(call.slot.node(), why);
             }
             case Completion.Unknown(var why) -> {
@@ -395,7 +466,7 @@ final class Clients implements AutoCloseable {
         if (completion instanceof Completion.Ok) {
             recorder.roles.noteAcknowledged(call.operation.f(), call.beganNanos, scheduler.nanos());
         }
-        recorder.complete(call.process, call.operation, result);
+        recorder.complete(call.process, call.operation, result, answeredNanos);
         if (unreadable != null) {
             unreadable
                     .judge(
@@ -474,9 +545,11 @@ final class Clients implements AutoCloseable {
         var unused = scheduler.after(next.after().toNanos(), begin);
     }
 
-    /// Ends every open operation with an unknown outcome.
+    /// Ends every open operation with an unknown outcome. One that still waits for its client to open fails.
     void giveUp() {
-        giveUp(List.copyOf(open));
+        List<Call> sent = List.copyOf(open.values());
+        opener.giveUp("opening the client timed out when the run moved on");
+        giveUp(sent);
     }
 
     private void giveUp(List<Call> calls) {
@@ -486,10 +559,12 @@ final class Clients implements AutoCloseable {
     }
 
     void giveUp(ClientSlot slot, String why) {
-        open.stream()
-                .filter(call -> call.slot.equals(slot))
-                .findFirst()
-                .ifPresent(call -> end(call, new Completion.Unknown(why)));
+        Call call = open.get(slot);
+        if (call == null) {
+            opener.giveUp(slot, why);
+        } else {
+            end(call, new Completion.Unknown(why));
+        }
     }
 
     @Override

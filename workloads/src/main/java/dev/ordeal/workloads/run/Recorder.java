@@ -47,6 +47,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes the history of a run: operations, faults, phases and leaders.
 final class Recorder {
+    /// Stands for the current time where a method takes one of the scheduler.
+    static final long NOW = Long.MIN_VALUE;
+
     private static final CallResult DONE =
             new CallResult(Completion.done(Completion.NO_VERSION), Responses.NONE);
 
@@ -233,7 +236,11 @@ final class Recorder {
 
     /// The time of the next event. Each event gets a later time than the one before, so that the record shows their order.
     long now() {
-        lastNanos = Math.max(lastNanos + 1, scheduler.nanos() - originNanos);
+        return nextTime(scheduler.nanos());
+    }
+
+    private long nextTime(long schedulerNanos) {
+        lastNanos = Math.max(lastNanos + 1, schedulerNanos - originNanos);
         return lastNanos;
     }
 
@@ -253,8 +260,10 @@ final class Recorder {
         }
     }
 
-    void complete(long process, Operation operation, CallResult result) {
-        long now = now();
+    /// @param answeredNanos the scheduler's time at which the client had the result, or [#NOW]. The event is never earlier than the one
+    /// before it.
+    void complete(long process, Operation operation, CallResult result, long answeredNanos) {
+        long now = answeredNanos == NOW ? now() : nextTime(answeredNanos);
         log(operation, completion(now, process, operation.f(), operation.key(), result));
         if (outline != null && recordsOperations) {
             boolean isOk = result.completion() instanceof Completion.Ok;

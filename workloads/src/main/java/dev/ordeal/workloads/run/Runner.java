@@ -104,6 +104,7 @@ public final class Runner {
                         .thenCompose(started -> readiness.open())
                         .thenCompose(opened -> readiness.awaitFirstAnswers())
                         .thenCompose(answered -> keys.prepare())
+                        .thenCompose(prepared -> clients.openIfSlow())
                         .exceptionally(this::handleFailedStart));
     }
 

@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,9 @@ final class ToyStore implements Cluster {
     int duds;
 
     boolean bypassesLinks;
+
+    /// How long a client takes to open, by the number of its process; 0: it is open at once.
+    LongUnaryOperator openingNanos = process -> 0;
 
     /// The nodes whose reads return the state of so many nanoseconds ago.
     final Map<NodeId, Long> lags = new HashMap<>();
@@ -192,7 +196,28 @@ final class ToyStore implements Cluster {
 
     @Override
     public Connection connect(NodeId node, long process) {
+        long neededNanos = openingNanos.applyAsLong(process);
         return new Connection() {
+            private boolean isOpen = neededNanos == 0;
+
+            @Override
+            public boolean isOpen() {
+                return isOpen;
+            }
+
+            @Override
+            public void open(Duration limit, Consumer<Completion> onEnd) {
+                time.after(
+                        Math.min(neededNanos, limit.toNanos()),
+                        () -> {
+                            isOpen = neededNanos <= limit.toNanos();
+                            onEnd.accept(
+                                    isOpen
+                                            ? Completion.done()
+                                            : new Completion.Failed("timed out"));
+                        });
+            }
+
             @Override
             public Optional<OperationId> identify(Operation operation) {
                 return Optional.empty();
@@ -200,7 +225,19 @@ final class ToyStore implements Cluster {
 
             @Override
             public void call(Operation operation, Duration timeout, Consumer<Completion> answer) {
-                ToyStore.this.call(node, operation, answer);
+                if (isOpen) {
+                    ToyStore.this.call(node, operation, answer);
+                    return;
+                }
+                open(
+                        timeout,
+                        opened -> {
+                            if (isOpen) {
+                                ToyStore.this.call(node, operation, answer);
+                            } else {
+                                answer.accept(opened);
+                            }
+                        });
             }
 
             @Override

@@ -41,7 +41,11 @@ final class ViolationWatchTest {
 
     private void happens(Operation operation, Completion completion) {
         recorder.invoke(operations++, operation, "n1", Optional.empty());
-        recorder.complete(operations - 1, operation, new CallResult(completion, Responses.NONE));
+        recorder.complete(
+                operations - 1,
+                operation,
+                new CallResult(completion, Responses.NONE),
+                Recorder.NOW);
     }
 
     private void reads(int times, String value) {
