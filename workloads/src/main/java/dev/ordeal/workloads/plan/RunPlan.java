@@ -52,6 +52,11 @@ public record RunPlan(
     /// The number of demanded changes whose keys are read back. Most runs need fewer before and after the load.
     private static final int CHANGES_READ_BACK = 10;
 
+    private static final int MAX_EXTENSION_OPERATIONS = 100_000;
+
+    /// A cut extension lasts at least this long. A run has values for about twenty of them, and may need four minutes.
+    private static final int MIN_EXTENSION_SECONDS = 12;
+
     public RunPlan {
         arrivals = ArrivalList.copyOf(arrivals);
         strikes = List.copyOf(strikes);
@@ -222,7 +227,7 @@ public record RunPlan(
                 random.split());
     }
 
-    /// Draws an extension of the load, for a run that must last longer than planned. It is as long as the planned load, and its
+    /// Draws an extension of the load, for a run that must last longer than planned. It lasts for the [#extensionTime], and its
     /// values differ from all earlier ones.
     ///
     /// @param part 1 for the first extension, 2 for the second
@@ -230,7 +235,16 @@ public record RunPlan(
         SplittableRandom random = new SplittableRandom(spec.seed() * 31 - part);
         Supplier<String> fresh = fresh(new AtomicInteger(part * VALUES), Texts.PLAIN, 0);
         List<String> keys = keys(spec, LoadVariant.PLAIN);
-        return arrivals(spec, keys, OperationMix.NONE, fresh, random.split(), random.split());
+        RunSpec ofPart = spec.withTime(extensionTime(spec));
+        return arrivals(ofPart, keys, OperationMix.NONE, fresh, random.split(), random.split());
+    }
+
+    /// How long one extension of the load lasts: the planned time, unless that has so many operations that drawing them would hold up
+    /// the run.
+    public static Duration extensionTime(RunSpec spec) {
+        long seconds =
+                Math.max(MIN_EXTENSION_SECONDS, (long) (MAX_EXTENSION_OPERATIONS / spec.rate()));
+        return seconds < spec.time().toSeconds() ? Duration.ofSeconds(seconds) : spec.time();
     }
 
     /// The same plan with more load after the specified time, and with more strikes.

@@ -22,8 +22,8 @@ public final class DraftHistory {
     private record Line(Consumer<HistoryLog> event, Part part) {}
 
     private final HistoryLog file;
-    private final List<Line> lines = new ArrayList<>();
-    private int written;
+    private final EventList written = new EventList();
+    private final List<Line> held = new ArrayList<>();
     private boolean isHolding;
 
     DraftHistory(HistoryLog file) {
@@ -31,7 +31,7 @@ public final class DraftHistory {
     }
 
     void add(Consumer<HistoryLog> event, Part part) {
-        lines.add(new Line(event, part));
+        held.add(new Line(event, part));
         if (!isHolding) {
             commit();
         }
@@ -43,19 +43,22 @@ public final class DraftHistory {
 
     void commit() {
         isHolding = false;
-        while (written < lines.size()) {
-            lines.get(written++).event.accept(file);
+        for (Line line : held) {
+            line.event.accept(file);
+            written.add(line.event);
         }
+        held.clear();
     }
 
     /// Drops these parts of the held lines, and writes the rest.
     void drop(Set<Part> parts) {
-        lines.subList(written, lines.size()).removeIf(line -> parts.contains(line.part));
+        held.removeIf(line -> parts.contains(line.part));
         commit();
     }
 
     public void writeTo(HistoryLog log) {
-        lines.forEach(line -> line.event.accept(log));
+        written.writeTo(log);
+        held.forEach(line -> line.event.accept(log));
     }
 
     public History history() {

@@ -2,7 +2,6 @@ package dev.ordeal.workloads.run;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.reach.Gap;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.nemesis.cluster.Cluster;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Prolongs a load in real time while the run has [gaps][Reach#gaps]: it waits for missing answers, and strikes again.
@@ -32,7 +30,7 @@ final class Overtime {
     private final Recorder recorder;
     private final RecoveryWait recovery;
     private final LoadTime load;
-    private final Supplier<History> historySoFar;
+    private final Outline outline;
 
     /// The planned strikes, followed by the added ones.
     private final List<Strike> strikes;
@@ -52,7 +50,8 @@ final class Overtime {
         this.recorder = recorder;
         this.recovery = recovery;
         this.load = load;
-        this.historySoFar = recorder.keepOutline();
+        this.outline = new Outline(scenario);
+        recorder.keep(outline);
         this.strikes = new ArrayList<>(scenario.strikes());
     }
 
@@ -66,7 +65,7 @@ final class Overtime {
     }
 
     private List<Gap> gaps() {
-        return Reach.of(historySoFar.get()).map(Reach::gaps).orElse(List.of());
+        return Reach.of(outline.toHistory()).map(Reach::gaps).orElse(List.of());
     }
 
     /// Call it when the planned faults are lifted. Completes when its own are lifted, too.

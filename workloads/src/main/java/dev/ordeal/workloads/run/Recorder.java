@@ -3,7 +3,6 @@ package dev.ordeal.workloads.run;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.FlowRequests;
 import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
@@ -33,7 +32,6 @@ import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.DraftHistory.Part;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -65,8 +63,8 @@ final class Recorder {
     private final long originNanos;
     private @Nullable ViolationWatch watch;
     private @Nullable DraftHistory draft;
-    private @Nullable List<Consumer<HistoryLog>> kept;
-    private @Nullable List<Consumer<HistoryLog>> outline;
+    private @Nullable EventList kept;
+    private @Nullable Outline outline;
 
     /// Null if the plan records no goal. The history then has no events about the start and the impact of strikes either.
     private final @Nullable Goal goal;
@@ -114,22 +112,13 @@ final class Recorder {
 
     /// Keeps all events in memory, and returns a source of the history so far. Call it before the first one.
     Supplier<History> keepEvents() {
-        kept = new ArrayList<>();
-        return historyOf(kept);
+        kept = new EventList();
+        return kept::toHistory;
     }
 
-    /// The same without the values that were read, which may be large.
-    Supplier<History> keepOutline() {
-        outline = new ArrayList<>();
-        return historyOf(outline);
-    }
-
-    private static Supplier<History> historyOf(List<Consumer<HistoryLog>> events) {
-        return () -> {
-            HistoryInMemory memory = new HistoryInMemory();
-            events.forEach(event -> event.accept(memory));
-            return memory.exactHistory();
-        };
+    /// Adds all events to this outline, too. Call it before the first one.
+    void keep(Outline ofRun) {
+        outline = ofRun;
     }
 
     /// Leaves out the `flow` events that only tell how far an interrupted flow got.
@@ -255,8 +244,13 @@ final class Recorder {
         log(
                 operation,
                 it -> it.invoke(now, process, f, operation.key(), value, node, session, sequence));
-        if (recordsOperations) {
-            outline(it -> it.invoke(now, process, f, null, value, node, null, 0));
+        if (outline != null && recordsOperations) {
+            outline.addInvocation(
+                    now,
+                    process,
+                    node,
+                    f,
+                    it -> it.invoke(now, process, f, null, value, node, null, 0));
         }
     }
 
@@ -267,7 +261,8 @@ final class Recorder {
         log(operation, completion(now, process, operation.f(), operation.key(), result));
         if (outline != null && recordsOperations) {
             boolean isOk = result.completion() instanceof Completion.Ok;
-            outline.add(completion(now, process, operation.f(), null, isOk ? DONE : result));
+            outline.addCompletion(
+                    process, completion(now, process, operation.f(), null, isOk ? DONE : result));
         }
     }
 

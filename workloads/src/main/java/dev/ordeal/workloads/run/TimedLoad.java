@@ -3,6 +3,7 @@ package dev.ordeal.workloads.run;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.plan.Thinning;
@@ -61,8 +62,9 @@ final class TimedLoad implements Load {
     private void extend(int number) {
         traffic.sendExtension(number);
         Polling polling = new Polling(cluster.scheduler());
+        long lengthNanos = RunPlan.extensionTime(spec).toNanos();
         var unused =
-                polling.until(polling.patience(spec.time().toNanos()), () -> !needsMoreLoad())
+                polling.until(polling.patience(lengthNanos), () -> !needsMoreLoad())
                         .thenAccept(caughtUp -> {
                             if (caughtUp) {
                                 timetable.finish(LoadEnded.LATE);

@@ -15,7 +15,6 @@ import dev.ordeal.nemesis.cluster.RunThreads;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.workloads.plan.Scenario;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -33,7 +32,7 @@ final class ViolationWatch {
     private final List<String> checks;
     private final Executor judges;
     private final Consumer<Seen> atViolation;
-    private final List<Consumer<HistoryLog>> events = new ArrayList<>();
+    private final EventList events = new EventList();
     private int next = FIRST_EVENTS;
     private volatile boolean busy;
 
@@ -67,14 +66,14 @@ final class ViolationWatch {
         if (events.size() >= next && !busy) {
             next = events.size() + events.size() / 2;
             busy = true;
-            List<Consumer<HistoryLog>> soFar = List.copyOf(events);
+            EventList soFar = events.copy();
             judges.execute(() -> judge(soFar));
         }
     }
 
-    private void judge(List<Consumer<HistoryLog>> soFar) {
+    private void judge(EventList soFar) {
         HistoryInMemory log = new HistoryInMemory();
-        soFar.forEach(event -> event.accept(log));
+        soFar.writeTo(log);
         History history = log.history();
         RecordState state = new RecordState(true, List.of(), List.of(), List.of());
         RunRecord record = new RunRecord(history, List.of(), checks, Expectations.none(), state);

@@ -70,7 +70,7 @@ final class ClientOpenerTest {
         assertThat(unanswered(history))
                 .hasSize(6)
                 .allMatch(operation -> operation.outcome() == Outcome.FAILED);
-        assertThat(skipped(history)).isZero();
+        assertThat(history.size()).isGreaterThan(200);
     }
 
     @Test

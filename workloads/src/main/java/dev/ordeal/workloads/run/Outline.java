@@ -1,0 +1,72 @@
+package dev.ordeal.workloads.run;
+
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.HistoryLog;
+import dev.ordeal.workloads.plan.Scenario;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// As much of the history so far as the [Overtime] needs to see which nodes have answered when: all events of the faults, and the
+/// operations without their keys and results.
+///
+/// It is evaluated while the load runs, so it must stay small. Of a long plan it keeps an even sample of the operations of each
+/// node and kind. That only decides whether to strike again; the verdict is that of the whole history.
+final class Outline {
+    /// About so many operations are kept, if there are three kinds of them.
+    private static final int MAX_OPERATIONS = 200_000;
+
+    private static final int USUAL_KINDS = 3;
+
+    /// However long the run is, a short strike must contain some operations.
+    private static final long MAX_SPACING_NANOS = 200_000_000L;
+
+    private record Series(String node, String f) {}
+
+    private final EventList events = new EventList();
+
+    /// The least time between two operations of a series that are kept.
+    private final long spacingNanos;
+
+    private final Map<Series, Long> lastKeptNanos = new HashMap<>();
+
+    /// The processes whose open operation is kept.
+    private final Set<Long> keptProcesses = new HashSet<>();
+
+    Outline(Scenario scenario) {
+        long series = (long) USUAL_KINDS * scenario.spec().nodes();
+        long even = scenario.spec().time().toNanos() / MAX_OPERATIONS * series;
+        boolean isLong = scenario.plan().arrivals().size() > MAX_OPERATIONS;
+        spacingNanos = isLong ? Math.min(even, MAX_SPACING_NANOS) : 0;
+    }
+
+    /// Adds an event that is not part of an operation.
+    void add(Consumer<HistoryLog> event) {
+        events.add(event);
+    }
+
+    /// Adds the beginning of an operation, if it belongs to the sample.
+    void addInvocation(
+            long nanos, long process, String node, String f, Consumer<HistoryLog> event) {
+        Series series = new Series(node, f);
+        Long last = lastKeptNanos.get(series);
+        if (last == null || nanos - last >= spacingNanos) {
+            lastKeptNanos.put(series, nanos);
+            keptProcesses.add(process);
+            events.add(event);
+        }
+    }
+
+    /// Adds the end of an operation, if its beginning was kept.
+    void addCompletion(long process, Consumer<HistoryLog> event) {
+        if (keptProcesses.remove(process)) {
+            events.add(event);
+        }
+    }
+
+    History toHistory() {
+        return events.toHistory();
+    }
+}
