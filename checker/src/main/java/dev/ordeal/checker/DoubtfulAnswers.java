@@ -33,7 +33,8 @@ record DoubtfulAnswers(
     private static final String NOT_DECIDED = " it was not decided";
 
     Finding judge() {
-        return Observations.require(limit(check.apply(history, bounds)), history, words);
+        Finding finding = Observations.require(limit(check.apply(history, bounds)), history, words);
+        return isTrial ? finding : UnreadRequests.limit(finding, history);
     }
 
     /// The verdict that the user gets with the option that gives this history.

@@ -34,7 +34,8 @@ public final class KnownOperations {
                         words.operations(),
                         words.synonyms(),
                         words.replies(),
-                        withParts(Start.value(parts[1])).toList());
+                        withParts(Start.value(parts[1])).toList(),
+                        words.wholeCalls());
     }
 
     private static Stream<Object> withParts(@Nullable Object value) {

@@ -49,6 +49,10 @@ public record Verification(String check, String verdict, String how, Optional<St
 
     private static Verification of(Finding finding, RunRecord run, Bounds bounds) {
         String check = finding.check();
+        Verdict limited = UnreadRequests.limit(finding, run.history()).verdict();
+        if (!limited.label().equals(finding.verdict().label())) {
+            return refuted(finding, limited.sentence());
+        }
         Optional<ReadBack> data = ReadBack.named(check);
         if (data.isPresent() && finding.verdict() instanceof Verdict.Violated violated) {
             return cores(finding, violated, run.history(), data.get().model(), bounds);

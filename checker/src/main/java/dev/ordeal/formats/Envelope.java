@@ -52,6 +52,9 @@ final class Envelope {
                     DURATION,
                     STAMP);
 
+    /// Fields that log shippers add, and that differ when they deliver an operation again.
+    static final String DELIVERY = "(offset|partition|ingest|received|deliver|ship|log).*";
+
     /// The names that compete for each role.
     static final List<String> ROLES =
             List.of(

@@ -7,6 +7,7 @@ import dev.ordeal.checker.history.HistoryFormat;
 import dev.ordeal.checker.history.HistoryFormatException;
 import dev.ordeal.checker.history.Import;
 import dev.ordeal.checker.history.JsonObjects;
+import dev.ordeal.checker.history.RequestFields;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.TimeUnits;
 import java.io.IOException;
@@ -53,13 +54,27 @@ record EtcdFormat(String name) implements HistoryFormat {
         HistoryBuilder builder = new HistoryBuilder();
         List<Request> requests = new ArrayList<>();
         long unit = (how.unit() == null ? TimeUnits.NANOSECONDS : how.unit()).nanos();
+        RequestFields unread = new RequestFields(how.vocabulary());
         JsonObjects.read(
-                file, builder::note, (line, object) -> requests.add(request(line, object, unit)));
+                file,
+                builder::note,
+                (line, object) -> {
+                    Request request = request(line, object, unit);
+                    requests.add(request);
+                    if (!how.vocabulary().wholeCalls()) {
+                        EtcdFields.findUnknown(
+                                object.get("Input"),
+                                (path, value) -> unread.add(line, request.f, null, path, value));
+                    }
+                });
+        if (!unread.paths().isEmpty()) {
+            builder.note("fields that were not used: " + String.join(", ", unread.paths()));
+        }
         List<Request> explicit = EtcdRevisions.explicit(requests, builder::note);
         for (Whole.Moment<Request> moment : Whole.inOrder(explicit, () -> {})) {
             HistoryFormatException.within(moment.whole().line, () -> add(moment, builder));
         }
-        return builder.build();
+        return unread.attachTo(builder.build());
     }
 
     private static void add(Whole.Moment<Request> moment, HistoryBuilder builder) {

@@ -15,7 +15,8 @@ record JepsenJsonFormat(String name) implements HistoryFormat {
     @Override
     public boolean recognizes(Beginning file) {
         return (file.fits("\\[\\s*\\{\\s*\".*") || JsonObjects.isWrapped(file.text()))
-                && !Envelope.recognized(file);
+                && !Envelope.recognized(file)
+                && !PorcupineEvents.recognizes(file);
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.ordeal.formats;
 
 import dev.ordeal.checker.answers.Fields;
 import dev.ordeal.checker.history.Beginning;
-import dev.ordeal.checker.history.FieldNames;
 import dev.ordeal.checker.history.FileClock;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryFormat;
@@ -10,12 +9,14 @@ import dev.ordeal.checker.history.HistoryFormatException;
 import dev.ordeal.checker.history.Import;
 import dev.ordeal.checker.history.JepsenEvents;
 import dev.ordeal.checker.history.JsonObjects;
+import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.TimeUnits;
 import dev.ordeal.formats.Operations.Request;
 import dev.ordeal.formats.Operations.Response;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,26 +24,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// One JSON object for each operation, with the times of its call and its return, in any order, such as Porcupine's operations.
+/// [Porcupine's events][PorcupineEvents] are joined into such objects first.
 record OperationsFormat(String name) implements HistoryFormat {
-    /// Fields that log shippers add, and that differ when they deliver an operation again.
-    private static final Pattern DELIVERY =
-            Pattern.compile("(offset|partition|ingest|received|deliver|ship|log).*");
-
     private static final String USED = Operations.CONTENT;
 
     private record Found(long line, Map<String, @Nullable Object> fields) {}
 
     private record Answered(
-            long line, Object client, long called, long returned, Request asked, Response answer)
+            long line,
+            Object client,
+            long called,
+            long returned,
+            Request asked,
+            Response answer,
+            Map<String, @Nullable Object> fields)
             implements Whole {}
 
     @Override
     public boolean recognizes(Beginning file) {
-        return Envelope.recognized(file);
+        return Envelope.recognized(file) || PorcupineEvents.recognizes(file);
     }
 
     @Override
@@ -54,16 +57,18 @@ record OperationsFormat(String name) implements HistoryFormat {
         events.verbatim();
         List<Found> all = new ArrayList<>();
         List<Found> remarks = new ArrayList<>();
-        JsonObjects.read(
-                file,
-                events::note,
-                (line, object) -> {
-                    Found one = new Found(line, Envelope.withResult(FieldNames.plain(object)));
-                    // A remark or a fault between the operations.
-                    boolean isRemark =
-                            !envelope.hasTimes(one.fields) && words.asksNothing(one.fields);
-                    (isRemark ? remarks : all).add(one);
-                });
+        boolean timed =
+                readObjects(
+                        file,
+                        events,
+                        (line, object) -> {
+                            Found one =
+                                    new Found(line, Envelope.withResult(words.readFields(object)));
+                            // A remark or a fault between the operations.
+                            boolean isRemark =
+                                    !envelope.hasTimes(one.fields) && words.asksNothing(one.fields);
+                            (isRemark ? remarks : all).add(one);
+                        });
         if (all.isEmpty() && !remarks.isEmpty()) {
             all.add(remarks.removeFirst());
         }
@@ -74,7 +79,8 @@ record OperationsFormat(String name) implements HistoryFormat {
                             + remarks.getFirst().line);
         }
         List<Found> found = withoutRepeated(all, envelope);
-        FileClock clock = clock(found, how, envelope);
+        FileClock clock = clock(found, timed ? how : how.withUnit(TimeUnits.NANOSECONDS), envelope);
+        found.forEach(one -> words.preview(one.fields));
         // What others wrote may explain an answer.
         List<Request> requests = new ArrayList<>();
         for (Found one : found) {
@@ -86,7 +92,16 @@ record OperationsFormat(String name) implements HistoryFormat {
             Request request = requests.get(operations.size());
             HistoryFormatException.within(
                     one.line, () -> operations.add(whole(one, request, words, envelope, clock)));
-            words.findUnused(one.fields, watched ? USED + "|" + Fields.REVISION : USED);
+            if (!how.vocabulary().wholeCalls()) {
+                words.findUnused(
+                        one.fields,
+                        watched ? USED + "|" + Fields.REVISION : USED,
+                        name -> {
+                            if (!request.unread().containsKey(name)) {
+                                events.noteUnused(name);
+                            }
+                        });
+            }
         }
         clock.notes().forEach(events::note);
         words.notes().forEach(events::note);
@@ -101,6 +116,8 @@ record OperationsFormat(String name) implements HistoryFormat {
                     repeated + were + " in the file twice, with the same times, and counted once");
         }
         String overlap = "calls of one client overlap, and were given to processes of their own";
+        boolean areConditions =
+                !how.model().equals("versioned-put") && areVersionsConditions(operations);
         for (Whole.Moment<Answered> moment :
                 Whole.inOrder(operations, () -> events.note(overlap))) {
             Answered one = moment.whole();
@@ -110,11 +127,58 @@ record OperationsFormat(String name) implements HistoryFormat {
             if (moment.returns() && one.returned == Whole.PENDING) {
                 event.put("type", "info");
             }
-            event.put("time", moment.atNanos());
-
+            if (areConditions && !moment.returns() && one.asked.value() != null) {
+                event.put("version", one.fields.get("version"));
+            } else if (!areConditions && "ok".equals(event.get("type"))) {
+                event.put("version", words.findVersion(one.fields, one.asked));
+            }
+            if (timed) {
+                event.put("time", moment.atNanos());
+            }
             events.add(one.line, event);
         }
         return events.history();
+    }
+
+    /// Passes on an object for each operation of a file, and returns whether their times are real.
+    private static boolean readObjects(Path file, JepsenEvents events, JsonObjects.Sink sink)
+            throws IOException {
+        PorcupineEvents pairs = new PorcupineEvents();
+        JsonObjects.read(
+                file,
+                events::note,
+                (line, object) -> {
+                    if (pairs.isEmpty() && !PorcupineEvents.isEvent(object)) {
+                        sink.take(line, object);
+                    } else {
+                        pairs.add(line, object);
+                    }
+                });
+        pairs.forEachOperation(sink);
+        return pairs.isEmpty();
+    }
+
+    /// Whether the `version` in the line of a write is the one that it expects, as for the model `versioned-put`, and not the one that
+    /// it made. Then a write has the version 0, and each read shows a value with the version after that of its write.
+    private static boolean areVersionsConditions(List<Answered> operations) {
+        Map<List<@Nullable Object>, Long> written = new HashMap<>();
+        List<Boolean> areNext = new ArrayList<>();
+        for (Answered one : operations) {
+            if (one.asked.value() != null && one.fields.get("version") instanceof Long version) {
+                written.put(Arrays.asList(one.asked.key(), one.asked.value()), version);
+            }
+        }
+        for (Answered one : operations) {
+            if (one.asked.value() == null
+                    && one.answer.value() instanceof Result.Value(Object seen)
+                    && one.fields.get("version") instanceof Long version) {
+                Long expected = written.get(Arrays.asList(one.asked.key(), seen));
+                if (expected != null) {
+                    areNext.add(version == expected + 1);
+                }
+            }
+        }
+        return written.containsValue(0L) && areNext.contains(true) && !areNext.contains(false);
     }
 
     private static FileClock clock(List<Found> found, Import how, Envelope envelope) {
@@ -150,7 +214,7 @@ record OperationsFormat(String name) implements HistoryFormat {
         return all.stream()
                 .filter(one -> {
                     Map<String, @Nullable Object> itself = new HashMap<>(one.fields);
-                    itself.keySet().removeIf(name -> DELIVERY.matcher(name).matches());
+                    itself.keySet().removeIf(name -> Fields.matches(name, Envelope.DELIVERY));
                     Object returned = envelope.returned(one.fields);
                     return envelope.client(one.fields) == null
                             || returned == null
@@ -185,6 +249,12 @@ record OperationsFormat(String name) implements HistoryFormat {
         }
         Object client = envelope.client(found.fields);
         return new Answered(
-                found.line, client == null ? "client" : client, called, ended, request, response);
+                found.line,
+                client == null ? "client" : client,
+                called,
+                ended,
+                request,
+                response,
+                found.fields);
     }
 }

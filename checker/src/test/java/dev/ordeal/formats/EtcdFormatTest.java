@@ -2,16 +2,19 @@ package dev.ordeal.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.answers.UnreadField;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.Formats;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Import;
 import dev.ordeal.checker.linear.Decision;
 import dev.ordeal.checker.linear.Linearizability;
 import dev.ordeal.checker.model.Models;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -99,6 +102,48 @@ class EtcdFormatTest {
                         linearizable
                                 ? Decision.Linearizable.class
                                 : Decision.NotLinearizable.class);
+    }
+
+    @Test
+    void valuesThatAreDigitsHaveNothingToDoWithRevisionsAndCounts() throws IOException {
+        String writes = put(1, "b", "1", 2) + put(1, "c", "2", 3);
+        String all = "\"Start\":\"a\",\"End\":\"z\"";
+        judged(true, writes, range(all, pair("b", "1", 2, 1) + "," + pair("c", "2", 3, 1), 3));
+        judged(false, writes, range(all, pair("b", "1", 2, 1) + "," + pair("c", "2", 2, 1), 3));
+    }
+
+    @Test
+    void aFieldThatTheModelDoesNotReadIsNamed() throws IOException {
+        String first = put(1, "k", "a", 2);
+        String second = put(1, "k", "b", 3).replace("\"LeaseID\":0", "\"IgnoreValue\":true");
+        Path file = Files.writeString(folder.resolve("operations.json"), first + second);
+        String path = "Input.Txn.OperationsOnSuccess.Put.IgnoreValue";
+        Import ignoring = Import.USUAL.withFields(List.of(path + "=ignored"));
+
+        assertThat(Histories.read(file).doubts().unread())
+                .extracting(UnreadField::path)
+                .containsExactly(path);
+        assertThat(Histories.read(file, Formats.ETCD, ignoring).doubts().unread()).isEmpty();
+    }
+
+    @Test
+    void theFilesOfAReportThatWereNotReadAreNamed() throws IOException {
+        for (String file :
+                List.of(
+                        "client-1/operations.json",
+                        "client-1/watch.json",
+                        "client-2/watch.json",
+                        "server-0/member/wal/0.wal")) {
+            Files.createDirectories(folder.resolve(file).getParent());
+            Files.writeString(
+                    folder.resolve(file),
+                    file.endsWith("operations.json") ? put(1, "k", "a", 2) : "{}");
+        }
+        assertThat(Histories.read(folder).notes())
+                .anySatisfy(note ->
+                        assertThat(note)
+                                .contains("client-1/watch.json and 1 more", "server-0/member")
+                                .doesNotContain("operations.json"));
     }
 
     @Test

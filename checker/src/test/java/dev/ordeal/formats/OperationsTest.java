@@ -489,7 +489,7 @@ class OperationsTest {
                         """
                         0 put 7 3 OK 0 0..1
                         1 get 7 null OK 3 2..4
-                        0 delete 7 0 UNKNOWN ? 3..
+                        0 delete 7 null UNKNOWN ? 3..
                         """);
         assertThat(history.notes()).anyMatch(note -> note.contains("dump of the state"));
     }

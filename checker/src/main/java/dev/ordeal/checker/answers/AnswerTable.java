@@ -135,6 +135,16 @@ public final class AnswerTable {
         }
     }
 
+    /// Whether the user says that a zero value in a request means "not set". Otherwise that becomes a second reading.
+    ///
+    /// @param isBlank whether the value is the empty text, which hardly anybody stores
+    public boolean takesZeroForUnset(boolean isBlank) {
+        if (!rules.zeroIsUnset) {
+            suggest(isBlank ? Weight.STRONG : Weight.USUAL, "=" + UserRules.UNSET);
+        }
+        return rules.zeroIsUnset;
+    }
+
     /// The meaning of a return without an answer.
     public Meaning missing() {
         shapes.add(Shape.MISSING);

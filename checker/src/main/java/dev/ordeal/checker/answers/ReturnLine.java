@@ -56,6 +56,17 @@ public final class ReturnLine {
                         : !Fields.matches(name, Fields.INCIDENTAL));
     }
 
+    /// Whether a field is usual in the answer of this operation, where one line has both the request and the answer.
+    public static boolean isUsualInAnswer(String name, String f) {
+        boolean acquires = Fields.matches(f, "acquire|lock");
+        return Fields.matches(name, OF_READS_AND_WRITES)
+                || Fields.matches(name, SideField.FOUND)
+                || Fields.matches(name, "etag|offset|term|state|modified(count)?|errmsg")
+                || (acquires && Fields.matches(name, SideField.TOKEN))
+                || (!acquires && !f.equals("release") && Fields.matches(name, SUM))
+                || (f.equals("generate") && name.equals("id"));
+    }
+
     private boolean isIgnored(Fields fields, String name, @Nullable Object value) {
         if (table.rules.names(name)) {
             return "ignored".equals(table.rules.roles.get(name));

@@ -51,6 +51,11 @@ public final class UserRules {
                             "unknown",
                             Status.UNKNOWN));
 
+    static final String UNSET = "unset";
+
+    /// Whether a zero value in the argument means that the client did not set it.
+    boolean zeroIsUnset;
+
     /// How all bare answers are read; empty if the user does not say.
     String convention = "";
 
@@ -94,6 +99,8 @@ public final class UserRules {
                     .put(
                             spelling(rule.group(3).strip()),
                             OUTCOMES.get(lastWord(rule, OUTCOMES.keySet())));
+        } else if (path.isEmpty() && rule.group(4).equals(UNSET)) {
+            zeroIsUnset = true;
         } else if (path.isEmpty()) {
             convention = lastWord(rule, CONVENTIONS);
         } else if (rule.group(4).matches("token|old|new|actual")) {

@@ -9,6 +9,7 @@ import dev.ordeal.checker.answers.Row;
 import dev.ordeal.checker.answers.SecondReading;
 import dev.ordeal.checker.answers.Status;
 import dev.ordeal.checker.answers.UnclearAnswer;
+import dev.ordeal.checker.answers.UnsetFields;
 import dev.ordeal.checker.answers.UserRules;
 import dev.ordeal.checker.history.HistoryBuilder.Columns;
 import java.util.HashMap;
@@ -52,6 +53,7 @@ final class Answers {
     private final Map<Integer, Status> errors = new HashMap<>();
     private final Map<Integer, Boolean> wrappingFields = new HashMap<>();
     private final Map<String, UnclearAnswer> unclear = new LinkedHashMap<>();
+    private final UnsetFields unsetFields = new UnsetFields();
     private final Set<String> notes = new LinkedHashSet<>();
 
     /// By key: the earliest return of a write that was done.
@@ -76,7 +78,8 @@ final class Answers {
     static Doubts read(HistoryBuilder builder) {
         Import how = builder.columns.how;
         boolean plain = how.vocabulary().replies().isEmpty() && how.answers().isEmpty();
-        return plain && !builder.columns.verbatim ? Doubts.NONE : new Answers(builder).readAll();
+        boolean isInterpreted = builder.columns.verbatim && !how.vocabulary().wholeCalls();
+        return plain && !isInterpreted ? Doubts.NONE : new Answers(builder).readAll();
     }
 
     private Doubts readAll() {
@@ -88,7 +91,8 @@ final class Answers {
                 columns.argument[i] = steps.usual(columns.argument[i]);
                 columns.result[i] = steps.usual(columns.result[i]);
             }
-            if (columns.verbatim
+            readZeroArgument(i, f, table);
+            if ((columns.verbatim && !vocabulary.wholeCalls())
                     || rules.containsKey(f)
                     || (vocabulary.replies().containsKey(f)
                             && (!table.row().isOwn() || values.isText(columns.result[i])))) {
@@ -105,6 +109,7 @@ final class Answers {
                                 .formatted(f));
             }
         });
+        unsetFields.suggestReadings();
         List<SecondReading> readings = SecondReading.of(tables.values());
         Doubts doubts = Doubts.NONE;
         if (columns.verbatim || !readings.isEmpty() || !unclear.isEmpty()) {
@@ -120,6 +125,31 @@ final class Answers {
         notes.forEach(builder::note);
         columns.others = new HashMap<>();
         return doubts;
+    }
+
+    /// Go writes a zero value for a field that was never set. So a `cas` that expects one may expect a missing key, and an increment
+    /// by 0 may have no amount.
+    private void readZeroArgument(int i, String f, AnswerTable table) {
+        int argument = columns.argument[i];
+        boolean isPair =
+                f.equals("cas") && values.isList(argument) && values.listSize(argument) == 2;
+        boolean isStep = f.equals("increment") || f.equals("decrement");
+        if (!(isPair || isStep) || !(columns.verbatim || rules.containsKey(f))) {
+            return;
+        }
+        int operand = isPair ? values.element(argument, 0) : argument;
+        boolean isBlank = operand == blank && values.isText(operand) && how.nothing() == null;
+        if (!isBlank && !(values.isLong(operand) && values.asLong(operand) == 0)) {
+            return;
+        }
+        if (table.takesZeroForUnset(isBlank)) {
+            recorded();
+            int[] pair = {Values.ABSENT, isPair ? values.element(argument, 1) : 0};
+            columns.argument[i] = isPair ? values.ofList(pair, 2) : Values.NONE;
+            if (columns.result[i] == argument && !columns.verbatim) {
+                columns.result[i] = columns.argument[i];
+            }
+        }
     }
 
     private History recorded() {
@@ -173,6 +203,9 @@ final class Answers {
 
         void read() {
             ReturnLine line = line();
+            if (columns.verbatim && columns.outcome[i] != HistoryBuilder.UNKNOWN) {
+                recordFields();
+            }
             if (columns.outcome[i] != HistoryBuilder.OK) {
                 if (line != null
                         && columns.outcome[i] != HistoryBuilder.UNKNOWN
@@ -200,6 +233,18 @@ final class Answers {
                     table.revision(this, values.get(answer))
                             .ifPresent(revision -> builder.version(i, revision));
                 }
+            }
+        }
+
+        private void recordFields() {
+            Fields others = columns.others.get(i);
+            if (others != null) {
+                unsetFields.add(table, others);
+            }
+            if (values.isMap(columns.result[i])
+                    && row != Row.ENTRIES
+                    && values.get(columns.result[i]) instanceof Map<?, ?> answer) {
+                unsetFields.add(table, Fields.of(answer));
             }
         }
 
@@ -389,6 +434,9 @@ final class Answers {
             if (mayBecome(name)) {
                 done(values.of(found));
                 rename(name);
+            } else if (how.operations().contains(f + "=" + f)) {
+                // If it found nothing, it is still a delete that left nothing.
+                done(Values.NONE);
             } else if (Boolean.FALSE.equals(found)) {
                 ended(HistoryBuilder.FAILED, Values.NONE, "absent");
             }

@@ -2,6 +2,8 @@ package dev.ordeal.checker.history;
 
 import dev.ordeal.checker.answers.SecondReading;
 import dev.ordeal.checker.answers.UnclearAnswer;
+import dev.ordeal.checker.answers.UnreadField;
+import dev.ordeal.checker.api.Internal;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// What the reading of a history's answers left open, and the way to read them again.
+/// What the reading of a history's requests and answers left open, and the way to read the answers again.
 public final class Doubts {
     static final Doubts NONE = new Doubts(Map.of(), List.of(), null, null);
 
@@ -27,11 +29,23 @@ public final class Doubts {
     /// The history with its lines, before its answers were read.
     private final @Nullable History recorded;
 
+    private final List<UnreadField> unread;
+
     Doubts(
             Map<String, UnclearAnswer> unclear,
             List<SecondReading> readings,
             @Nullable Function<UnaryOperator<Import>, History> again,
             @Nullable History recorded) {
+        this(unclear, readings, again, recorded, List.of());
+    }
+
+    private Doubts(
+            Map<String, UnclearAnswer> unclear,
+            List<SecondReading> readings,
+            @Nullable Function<UnaryOperator<Import>, History> again,
+            @Nullable History recorded,
+            List<UnreadField> unread) {
+        this.unread = List.copyOf(unread);
         this.recorded = recorded;
         this.unclear = unclear;
         this.readings = readings;
@@ -46,6 +60,16 @@ public final class Doubts {
     /// The same answers, with the rules that could explain them.
     public List<UnclearAnswer> unclearAnswers() {
         return List.copyOf(unclear.values());
+    }
+
+    /// The fields of requests that the model does not read, and that may matter.
+    @Internal
+    public List<UnreadField> unread() {
+        return unread;
+    }
+
+    Doubts withUnread(List<UnreadField> fields) {
+        return new Doubts(unclear, readings, again, recorded, fields);
     }
 
     /// The history as it is read with these further rules of `--answers`.
@@ -92,12 +116,14 @@ public final class Doubts {
     Doubts after(UnaryOperator<History> change) {
         return again == null
                 ? this
-                : new Doubts(unclear, readings, again.andThen(change), recorded);
+                : new Doubts(unclear, readings, again.andThen(change), recorded, unread);
     }
 
     Doubts without(Collection<String> operations) {
         Map<String, UnclearAnswer> kept = new LinkedHashMap<>(unclear);
         kept.keySet().removeAll(operations);
-        return new Doubts(kept, readings, again, recorded);
+        List<UnreadField> ofOthers =
+                unread.stream().filter(field -> !operations.contains(field.f())).toList();
+        return new Doubts(kept, readings, again, recorded, ofOthers);
     }
 }

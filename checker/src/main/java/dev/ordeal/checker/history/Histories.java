@@ -85,21 +85,34 @@ public final class Histories {
 
     /// Reads a history in the given format, with these settings for what the format leaves open.
     public static History read(Path file, HistoryFormat format, Import how) {
-        if (RenamedFile.isNeeded(file, how.fields())) {
-            return readRenamed(file, format, how);
-        }
         List<Path> joined = ClientFiles.in(file);
+        History history =
+                RenamedFile.isNeeded(file, how.fields())
+                        ? readRenamed(file, format, how)
+                        : readPlain(file, joined, format, how);
+        if (joined.isEmpty()) {
+            return history;
+        }
+        History whole =
+                history.noted(
+                        "%s files, each with clients of its own, were checked as one history"
+                                .formatted(joined.size()));
+        try {
+            return SkippedFiles.describe(file, joined).map(whole::noted).orElse(whole);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// @param joined the files of the history, if it is a directory
+    private static History readPlain(
+            Path file, List<Path> joined, HistoryFormat format, Import how) {
         try (PlainFile plain = joined.isEmpty() ? PlainFile.of(file) : PlainFile.joined(joined)) {
             plain.requireUtf8();
             // The events of one client come after those of another.
             Import sorted = joined.isEmpty() ? how : how.withSorted(true);
             try (PlainFile objects = plain.asObjects()) {
-                History history = format.read(objects.path(), sorted);
-                return joined.isEmpty()
-                        ? history
-                        : history.noted(
-                                "%s files, each with clients of its own, were checked as one history"
-                                        .formatted(joined.size()));
+                return format.read(objects.path(), sorted);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -384,6 +384,10 @@ public final class HistoryBuilder {
         columns.line = new int[0];
         forgetReturns();
         Spellings.unify(columns).forEach(this::note);
+        if (columns.how.model().equals("semaphore") && Permits.replaceTokens(columns)) {
+            note(
+                    "a release names the token of an acquire, and returns its permits; the tokens themselves were not checked");
+        }
         if (columns.how.model().endsWith("lock")) {
             Owners.name(columns);
         }

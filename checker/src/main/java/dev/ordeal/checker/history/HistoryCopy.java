@@ -21,9 +21,14 @@ class HistoryCopy {
         }
     }
 
+    /// The argument that the copy of an operation gets.
+    Result argument(int i) {
+        return history.known(history.argumentId(i));
+    }
+
     /// An operation like that of the history, of this process and kind.
     void invoke(int i, String process, String f, long now) {
-        Result argument = history.known(history.argumentId(i));
+        Result argument = argument(i);
         String node = history.node(i);
         int operation =
                 copy.invoke(now, process, f, history.key(i), argument, node, history.command(i));

@@ -53,6 +53,11 @@ final class HistoryLines {
         @Nullable String command;
         long version = History.NO_VERSION;
 
+        /// A copy of the other fields.
+        Map<String, @Nullable Object> copyOthers() {
+            return others == null ? Map.of() : new LinkedHashMap<>(others);
+        }
+
         void other(String name, @Nullable Object field) {
             if (others == null) {
                 others = new LinkedHashMap<>();
@@ -73,6 +78,7 @@ final class HistoryLines {
     private final Map<String, Map<String, Boolean>> keptFields = new HashMap<>();
 
     private final Map<String, UserRules> rules;
+    private final RequestLines requests;
 
     private final HistoryBuilder.Columns columns = builder.columns;
     private final Values values = columns.values;
@@ -100,6 +106,7 @@ final class HistoryLines {
         this.how = how;
         this.operations = new OperationNames(how);
         this.rules = new OperationNames(how).rules(how.answers());
+        this.requests = new RequestLines(columns, how, rules);
         this.clock = clock;
         this.own = own;
     }
@@ -107,6 +114,11 @@ final class HistoryLines {
     /// Whether lines have times, as determined by the first one.
     boolean timed() {
         return timed;
+    }
+
+    /// Adds a field to the note about those that were not used.
+    void noteUnused(String field) {
+        unused.add(field);
     }
 
     /// Says that the lines have no times, whatever stands in them.
@@ -133,6 +145,16 @@ final class HistoryLines {
             return;
         }
         Responses responses = takeResponses(line, invokes);
+        if (invokes && line.version >= 0) {
+            line.other("version", line.version);
+        }
+        Map<String, @Nullable Object> recorded = line.copyOthers();
+        if (how.vocabulary().wholeCalls() && !columns.verbatim) {
+            takeWhole(line, type, f);
+        }
+        if (invokes && !how.model().equals("watch")) {
+            line.others = null;
+        }
         Fields others = others(line, type, f);
         if (!invokes && line.result != Values.NONE) {
             takeResult(line, f);
@@ -152,6 +174,11 @@ final class HistoryLines {
         }
         if (!own && line.value <= Values.ABSENT) {
             line.value = nil(line, type, f);
+        }
+        if (invokes) {
+            requests.readCall(line, f, recorded, timed);
+        } else {
+            requests.readReturn(line, f, recorded, builder.openOperation(line.process));
         }
         int operation =
                 invokes
@@ -174,6 +201,31 @@ final class HistoryLines {
         if (line.version >= 0 && !invokes) {
             builder.version(operation, line.version);
         }
+    }
+
+    /// Makes the value of a call, or of a return with an answer, a map of all that its line says about the operation.
+    private void takeWhole(Line line, String type, String f) {
+        Map<String, @Nullable Object> whole = new LinkedHashMap<>(line.copyOthers());
+        line.others = null;
+        if (type.equals("invoke")) {
+            whole.put("f", f);
+            if (line.key != Values.NONE) {
+                whole.put("key", values.get(line.key));
+            }
+        } else if (!type.equals("ok") && !line.observed) {
+            return;
+        }
+        if (line.value != Values.NONE) {
+            whole.put("value", values.get(line.value));
+        }
+        if (line.result != Values.NONE) {
+            whole.put("result", values.get(line.result));
+        }
+        if (line.version >= 0) {
+            whole.put("version", line.version);
+        }
+        line.value = values.of(whole);
+        line.result = Values.NONE;
     }
 
     private Responses takeResponses(Line line, boolean invokes) {
@@ -243,7 +295,7 @@ final class HistoryLines {
     /// Decides about a field at its first sight, and notes an unknown one.
     private boolean keeps(String f, String field, @Nullable Object value) {
         String name = Fields.plainName(field);
-        if (!columns.verbatim && !isUsed(f, name, value)) {
+        if (!columns.verbatim && !isUsed(f, name, value) && !requests.reads(f, field)) {
             unused.add(field);
         }
         Reply reply = how.vocabulary().replies().getOrDefault(f, Reply.usual(f));
@@ -438,9 +490,10 @@ final class HistoryLines {
             builder.note(
                     slips + times + " earlier than the one before; the order of lines was taken");
         }
+        unused.addAll(requests.unreadPaths());
         if (!unused.isEmpty()) {
             builder.note("fields that were not used: " + String.join(", ", unused));
         }
-        return builder.build();
+        return requests.complete(builder.build());
     }
 }

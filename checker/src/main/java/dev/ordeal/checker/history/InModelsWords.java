@@ -1,5 +1,11 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.answers.UnreadField;
+import dev.ordeal.checker.answers.UserRules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
 /// Reads a recorded history as a file is read for a model: with the usual names of operations, words such as `(nil)` for what is absent, and the
 /// client as the owner of a lock that has no other.
 public final class InModelsWords extends HistoryCopy {
@@ -14,6 +20,16 @@ public final class InModelsWords extends HistoryCopy {
     ///
     /// @param how with the model's name and vocabulary
     public static History of(History history, Import how) {
+        History translated = translate(history, how);
+        OperationNames names = new OperationNames(how);
+        Map<String, UserRules> rules = names.rules(how.answers());
+        List<UnreadField> unread = new ArrayList<>(history.doubts().unread());
+        unread.removeIf(field ->
+                rules.getOrDefault(names.of(field.f()), new UserRules()).names(field.name()));
+        return translated.with(translated.doubts().withUnread(unread));
+    }
+
+    private static History translate(History history, Import how) {
         var again = history.doubts().again;
         if (again != null) {
             String[] rules = how.answers().toArray(String[]::new);

@@ -1,6 +1,7 @@
 package dev.ordeal.checker.history;
 
 import dev.ordeal.checker.answers.Fields;
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.HistoryLines.Line;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -194,6 +195,12 @@ public final class JepsenEvents {
 
     public void note(String note) {
         builder.note(note);
+    }
+
+    /// Adds a field to the note about those that were not used.
+    @Internal
+    public void noteUnused(String field) {
+        lines.noteUnused(field);
     }
 
     public History history() {

@@ -1,11 +1,13 @@
 package dev.ordeal.checker.history;
 
 import dev.ordeal.checker.answers.UserRules;
+import dev.ordeal.checker.api.Internal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// Gives the operations of a file the names that the model has for them: as the user said, or as people usually call them.
@@ -87,6 +89,13 @@ public final class OperationNames {
         throw new HistoryFormatException(
                 "says that the operation is %s: name the numbers from 0 on, as in --operations get,put,delete"
                         .formatted(number));
+    }
+
+    /// The name of an operation that the file writes as a flag, if the user has said it: `true=put`, or a list in which false is 0.
+    @Internal
+    public Optional<String> ofFlag(boolean flag) {
+        return Optional.ofNullable(said.get(String.valueOf(flag)))
+                .or(() -> numbered.size() == 2 ? Optional.of(of(flag ? 1 : 0)) : Optional.empty());
     }
 
     public List<String> notes() {

@@ -14,7 +14,8 @@ import java.util.Set;
 /// Takes a value that was read for the one that was written, if they differ only in their spelling: the text `"5"` and the number 5, or
 /// `(nil)` and nothing. JSON, SQL and many stores turn one into the other, which is no violation. Where both were written to a key, they stay
 /// as they are; but a store that increments a key decides itself what it keeps there, so that they are one, unless its answers have both
-/// too. The keys `7` and `"7"` are one. [Import#strictTypes] keeps all numbers and texts apart.
+/// too. The keys `7` and `"7"` are one. [Import#strictTypes] keeps all numbers and texts apart. [ValuePlaces] says which parts
+/// of an answer are values.
 final class Spellings {
     /// Operations whose answers are numbers or tokens, and no values.
     private static final Set<String> COUNTS =
@@ -63,6 +64,9 @@ final class Spellings {
 
     /// Changes keys and results, and returns notes about what was spelled otherwise.
     static List<String> unify(Columns columns) {
+        if (columns.how.vocabulary().wholeCalls()) {
+            return List.of();
+        }
         Spellings spellings = new Spellings(columns);
         if (!columns.how.strictTypes()) {
             spellings.unifyKeys();
@@ -113,16 +117,21 @@ final class Spellings {
 
     /// Collects what was written, and returns whether anything else was read that may be another spelling of it.
     private boolean readsOthers() {
+        ValuePlaces arguments = visiting((value, key) -> written.set(value));
         for (int i = 0; i < columns.size; i++) {
-            accounts |= f(i).equals("transfer");
-            steps.written(columns.argument[i], columns.key[i], (value, key) -> written.set(value));
+            String f = f(i);
+            accounts |= f.equals("transfer");
+            arguments.replaceInArgument(f, columns.argument[i], columns.key[i]);
         }
         boolean someNumbers = false;
         for (int one = written.nextSetBit(0); one >= 0; one = written.nextSetBit(one + 1)) {
             numberTexts |= values.isNumberText(one);
             someNumbers |= values.isLong(one);
         }
-        boolean others = numberTexts && (accounts || someNumbers);
+        // A version may be the only number that was read as a text.
+        boolean others =
+                (numberTexts && (accounts || someNumbers))
+                        || columns.how.model().matches("(versioned|revision)-.*");
         for (int i = 0; i < columns.size && !others; i++) {
             int value = steps.last(columns.result[i]);
             others =
@@ -133,13 +142,40 @@ final class Spellings {
         return others;
     }
 
+    /// Passes each value to the sink, and replaces none.
+    private ValuePlaces visiting(Steps.Sink sink) {
+        return new ValuePlaces(
+                values,
+                columns.how,
+                (part, key) -> {
+                    steps.written(part, key, sink);
+                    return part;
+                },
+                number -> number);
+    }
+
+    /// Gives each value the spelling in which it was written.
+    ///
+    /// @param reads whether a word may stand for nothing
+    private ValuePlaces respelling(boolean reads) {
+        return new ValuePlaces(
+                values,
+                columns.how,
+                (part, partKey) ->
+                        steps.replaced(part, partKey, (value, key) -> asWritten(value, key, reads)),
+                number -> asNumber(number, Values.NONE));
+    }
+
     private void unifyResults() {
+        ValuePlaces arguments = visiting(this::look);
+        ValuePlaces answers = visiting(this::lookAtAnswer);
         for (int i = 0; i < columns.size; i++) {
             if (isSum(i)) {
                 summed.set(columns.key[i] + 1);
             } else {
-                steps.written(columns.argument[i], columns.key[i], this::look);
-                steps.written(columns.result[i], columns.key[i], this::lookAtAnswer);
+                arguments.replaceInArgument(f(i), columns.argument[i], columns.key[i]);
+                answers.replaceInAnswer(
+                        f(i), columns.argument[i], columns.result[i], columns.key[i]);
             }
         }
         Arrays.sort(writes, 0, writeCount);
@@ -156,10 +192,9 @@ final class Spellings {
                 // The table of answers has read the words that stand alone.
                 boolean reads = reading.contains(f) && !values.isText(columns.result[i]);
                 columns.result[i] =
-                        steps.replaced(
-                                columns.result[i],
-                                columns.key[i],
-                                (value, key) -> asWritten(value, key, reads));
+                        respelling(reads)
+                                .replaceInAnswer(
+                                        f, columns.argument[i], columns.result[i], columns.key[i]);
             }
         }
     }

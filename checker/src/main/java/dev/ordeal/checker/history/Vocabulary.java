@@ -14,11 +14,13 @@ import java.util.Set;
 /// @param synonyms what people also call an operation, and its name in the model
 /// @param replies by the names of operations: what they answer. The answers of others reach the model as they are
 /// @param initial the values that the object began with: an answer that is one of them is no word and no code
+/// @param wholeCalls whether the model [takes requests and responses as they are][dev.ordeal.checker.model.Model#takesWholeCalls]
 public record Vocabulary(
         Map<String, Denial> operations,
         Map<String, String> synonyms,
         Map<String, Reply> replies,
-        List<Object> initial) {
+        List<Object> initial,
+        boolean wholeCalls) {
     /// Nothing is known of the model, so names are left as they are.
     public static final Vocabulary NONE = new Vocabulary(Map.of(), Map.of(), Map.of());
 
@@ -27,6 +29,14 @@ public record Vocabulary(
         synonyms = Map.copyOf(synonyms);
         replies = Map.copyOf(replies);
         initial = List.copyOf(initial);
+    }
+
+    public Vocabulary(
+            Map<String, Denial> operations,
+            Map<String, String> synonyms,
+            Map<String, Reply> replies,
+            List<Object> initial) {
+        this(operations, synonyms, replies, initial, false);
     }
 
     public Vocabulary(

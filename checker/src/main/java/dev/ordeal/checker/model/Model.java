@@ -43,11 +43,19 @@ public interface Model<S> {
         return Map.of();
     }
 
+    /// Whether this model takes each request and response of a file as it is, as a model of Porcupine does. The
+    /// [argument][Call#argument] of a call is then a map with all fields of the request, under the file's own names, and its
+    /// [result][Call#result] is the whole response. Otherwise the argument is only the value, and a check is undecided if the
+    /// requests have further fields that may matter.
+    default boolean takesWholeCalls() {
+        return false;
+    }
+
     /// What readers of histories must know of this model.
     default Vocabulary vocabulary() {
         Map<String, Denial> denials = new HashMap<>();
         operations().forEach(kind -> denials.put(kind.f(), kind.denial()));
-        return new Vocabulary(denials, synonyms(), Map.of());
+        return new Vocabulary(denials, synonyms(), Map.of(), List.of(), takesWholeCalls());
     }
 
     /// Whether a call never changes any state, whatever its response: a read, or a compare-and-set that did not match. The search

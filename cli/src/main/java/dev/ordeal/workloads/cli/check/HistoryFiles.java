@@ -32,6 +32,10 @@ import picocli.CommandLine.Option;
 final class HistoryFiles implements Serializable {
     private static final long serialVersionUID = 1;
 
+    /// The rules of `--fields` that cannot change which files are histories, or which belong together.
+    private static final String KEEPS_SEARCH =
+            ".*=\\s*(ignored|key-part|expected|version|ttl_\\w+)\\s*";
+
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
@@ -88,7 +92,7 @@ final class HistoryFiles implements Serializable {
             split = ",",
             hideParamSyntax = true,
             description =
-                    "Map your field or column names to roles: op_type=op,sent=value,got=result. The roles are client, op, type, key, value, expected, new, result, status, error, time, start, end, duration, version, node, index and ignored.")
+                    "Map your field or column names to roles: op_type=op,sent=value,got=result. The roles are client, op, type, key, key-part, value, expected, new, result, status, error, time, start, end, duration, ttl_s, ttl_ms, ttl_ns, version, node, index and ignored.")
     private List<String> fields = List.of();
 
     @Option(
@@ -158,7 +162,8 @@ final class HistoryFiles implements Serializable {
     /// The search of a directory knows only the usual names of fields, and would judge the files of one history one by one.
     void requireSearchable(Path path) {
         WrongArgument.when(
-                !fields.isEmpty() && Files.isDirectory(path),
+                Files.isDirectory(path)
+                        && !fields.stream().allMatch(rule -> rule.matches(KEEPS_SEARCH)),
                 "--fields is for files, and %s is a directory: name its files, or join those of one history with  cat FILE… | ordeal check - --sort",
                 path);
     }
