@@ -6,11 +6,12 @@ import picocli.CommandLine.Command;
 @Command(
         name = "bench",
         description =
-                "Benchmarks the Raft service, the checker, the simulation, the search and startup time.",
+                "Benchmarks the Raft service, the runner, the checker, the simulation, the search and startup time.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             NodeBench.class,
+            RunnerBench.class,
             RestartBench.class,
             StartBench.class,
             JudgeBench.class,
