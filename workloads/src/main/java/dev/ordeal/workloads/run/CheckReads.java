@@ -81,7 +81,7 @@ final class CheckReads {
 
     private Optional<ClientSlot> owner(DeclaredCheck.Read read) {
         return read.process().isPresent()
-                ? clients.ofProcess(read.process().getAsLong(), read.f())
+                ? clients.pool.ofProcess(read.process().getAsLong(), read.f())
                 : Optional.empty();
     }
 

@@ -12,7 +12,6 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.ReplaySetting;
-import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Retry;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -34,7 +33,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The clients of a run and their open operations. They repeat an operation only if the plan says so.
+/// Sends operations through the [clients of a run][ClientPool], and records their beginnings and ends. It repeats an operation only if
+/// the plan says so.
 final class Clients implements AutoCloseable {
     /// The pause of a client after a failure. A node that is down refuses at once. Without the pause, its clients would take most
     /// operations of the load, and all of them would fail.
@@ -53,16 +53,7 @@ final class Clients implements AutoCloseable {
     private final Recorder recorder;
     private final RunSpec spec;
     private final Cluster cluster;
-    private final int mostOpen;
-    private final boolean probesLeases;
-    private final List<NodeId> nodes;
-    private final List<ClientSlot> slots = new ArrayList<>();
-
-    /// So many of the first clients may take any operation. The others only take those of episodes.
-    private final int shared;
-
-    /// So many of those take operations in turn. The others only step in for a busy one.
-    private final int regular;
+    final ClientPool pool;
 
     /// The open operations, in the order in which they began.
     private final Map<ClientSlot, Call> open = new LinkedHashMap<>();
@@ -94,72 +85,40 @@ final class Clients implements AutoCloseable {
     /// Creates the clients that a run of this plan needs.
     static Clients of(Scenario scenario, Cluster cluster, Recorder recorder) {
         RunSpec spec = scenario.spec();
-        return new Clients(
-                spec,
-                cluster,
-                recorder,
-                scenario.plan().episodes(),
-                spec.clients() - SpareClients.removedFrom(scenario).clients(),
-                scenario.settlesFinalReads());
+        ClientPool pool =
+                new ClientPool(
+                        spec,
+                        cluster,
+                        recorder.leaseProbe,
+                        scenario.plan().episodes(),
+                        spec.clients() - SpareClients.removedFrom(scenario).clients(),
+                        scenario.settlesFinalReads());
+        return new Clients(spec, cluster, recorder, pool);
     }
 
     Clients(RunSpec spec, Cluster cluster, Recorder recorder) {
-        this(spec, cluster, recorder, List.of(), 0, /* reachesEveryNode= */ false);
+        this(
+                spec,
+                cluster,
+                recorder,
+                new ClientPool(
+                        spec,
+                        cluster,
+                        recorder.leaseProbe,
+                        List.of(),
+                        0,
+                        /* reachesEveryNode= */ false));
     }
 
-    /// @param spares how many of the specified clients are [spare][SpareClients]
-    /// @param reachesEveryNode whether nodes without a client of the load get one for the final reads
-    Clients(
-            RunSpec spec,
-            Cluster cluster,
-            Recorder recorder,
-            List<Episode> episodes,
-            int spares,
-            boolean reachesEveryNode) {
+    private Clients(RunSpec spec, Cluster cluster, Recorder recorder, ClientPool pool) {
         this.spec = spec;
         this.scheduler = cluster.scheduler();
         this.recorder = recorder;
         this.opener = new ClientOpener(spec, scheduler, recorder::wasDisturbed);
         this.answers = new AnswerLog(spec.workload());
         this.retries = new Retries(cluster, recorder, spec.timeout());
-        boolean usesTemplates = spec.workload().own().filter(OwnLoad::usesTemplates).isPresent();
-        this.nodes = usesTemplates ? cluster.nodes() : cluster.clientNodes();
         this.cluster = cluster;
-        this.probesLeases = spec.cluster().isRealTime() && spec.workload().own().isEmpty();
-        this.mostOpen =
-                spec.workload()
-                        .own()
-                        .map(OwnLoad::pace)
-                        .map(OwnLoad.Pace::parallel)
-                        .orElse(Integer.MAX_VALUE);
-        // An operation of an application may need a certain service.
-        int count =
-                spec.workload().own().isPresent()
-                        ? Math.max(spec.clients(), nodes.size())
-                        : spec.clients();
-        if (usesTemplates) {
-            // Any container may have all the drivers, and as many anytime commands.
-            count = 2 * mostOpen * nodes.size();
-        }
-        shared = count;
-        regular =
-                spares == 0
-                        ? count
-                        : Math.min(count, Math.max(nodes.size(), spec.clients() - spares));
-        int rows =
-                episodes.stream()
-                        .flatMap(episode -> episode.requests().stream())
-                        .mapToInt(request -> request.client() + 1)
-                        .max()
-                        .orElse(reachesEveryNode ? 1 : 0);
-        if (spec.versionComparison().isPresent()) {
-            rows = Math.max(rows, firstSpareClient() + nodes.size());
-        }
-        count = Math.max(count, rows * nodes.size());
-        for (int slot = 0; slot < count; slot++) {
-            NodeId node = nodes.get(slot % nodes.size());
-            slots.add(new ClientSlot(slot, count, node, cluster::connect));
-        }
+        this.pool = pool;
     }
 
     /// Lets the clients of a described system notice unreadable answers, and move away from a node that refuses them.
@@ -185,13 +144,8 @@ final class Clients implements AutoCloseable {
                 mayMove
                                 && spec.versionComparison().isEmpty()
                                 && !scenario.rules().has(ReplaySetting.CLIENTS_STAY_ON_THEIR_NODE)
-                        ? new LeaderSeekers(slots.subList(0, regular), nodes.size())
+                        ? new LeaderSeekers(pool.regular(), pool.nodeCount())
                         : null;
-    }
-
-    /// The first [client of episodes][#ofEpisode] that the load does not use. An upgrade has one such client for each node.
-    int firstSpareClient() {
-        return Math.ceilDiv(shared, nodes.size());
     }
 
     /// Tells a system with sessions about this run. Call it before the cluster starts.
@@ -199,7 +153,7 @@ final class Clients implements AutoCloseable {
         cluster.sessions()
                 .ifPresent(sessions ->
                         sessions.beginRun(
-                                slots.size(),
+                                pool.size(),
                                 () -> builtInKeys(plan),
                                 flow -> scheduler.after(0, () -> recordFlow(flow))));
     }
@@ -240,8 +194,7 @@ final class Clients implements AutoCloseable {
     /// operation.
     CompletableFuture<Void> openIfSlow() {
         List<CompletableFuture<Completion>> outcomes = new ArrayList<>();
-        for (ClientSlot slot :
-                opener.isSlow() ? slots.subList(0, regular) : List.<ClientSlot>of()) {
+        for (ClientSlot slot : opener.isSlow() ? pool.regular() : List.<ClientSlot>of()) {
             if (slot.free() && !slot.hasConnection()) {
                 CompletableFuture<Completion> opened = new CompletableFuture<>();
                 outcomes.add(opened);
@@ -257,75 +210,11 @@ final class Clients implements AutoCloseable {
         return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new));
     }
 
-    /// Selects a client for an operation: the preferred one or, if that is not free, the next free one of the same kind
-    /// ([RunSpec#onlyReads]).
+    /// [Selects a client][ClientPool#free] for an operation; empty if none is free, or no more operations may be open.
     Optional<ClientSlot> free(int preferred, Operation operation) {
-        if (open.size() + opener.count() >= Math.min(mostOpen, slots.size())) {
-            return Optional.empty();
-        }
-        boolean onlyReads = onlyReads(preferred % regular);
-        for (int i = 0; i < regular; i++) {
-            int other = (preferred + i) % regular;
-            ClientSlot slot = slots.get(other);
-            if (slot.free()
-                    && onlyReads(other) == onlyReads
-                    && (onlyReads || !isReserved(slot, operation))
-                    && cluster.serves(slot.node(), operation.f())) {
-                return Optional.of(slot);
-            }
-        }
-        return Optional.empty();
-    }
-
-    private boolean onlyReads(int client) {
-        return regular >= 2 * nodes.size() && spec.onlyReads(client, nodes.size());
-    }
-
-    /// Selects a spare client, if possible at the node of the preferred client. A node that has just refused a client gets
-    /// no further ones, because each would only open another connection.
-    Optional<ClientSlot> spare(int preferred, Operation operation) {
-        for (int i = 0; regular < shared && i < nodes.size(); i++) {
-            int place = (preferred + i) % nodes.size();
-            for (int client = place;
-                    client < shared && !slots.get(client).backsOff();
-                    client += nodes.size()) {
-                ClientSlot slot = slots.get(client);
-                if (client >= regular
-                        && slot.free()
-                        && !isReserved(slot, operation)
-                        && cluster.serves(slot.node(), operation.f())) {
-                    return Optional.of(slot);
-                }
-            }
-        }
-        return Optional.empty();
-    }
-
-    private boolean isReserved(ClientSlot slot, Operation operation) {
-        return probesLeases
-                && !recorder.leaseProbe.admits(slot.node(), operation, scheduler.nanos());
-    }
-
-    /// The slot that a client of episodes has at a node that serves the operation, free or not.
-    Optional<ClientSlot> ofEpisode(int client, Operation operation) {
-        return IntStream.range(client, client + nodes.size())
-                .mapToObj(node -> slots.get(client * nodes.size() + node % nodes.size()))
-                .filter(slot -> cluster.serves(slot.node(), operation.f()))
-                .findFirst();
-    }
-
-    Optional<ClientSlot> freeAt(NodeId node) {
-        return slots.stream().filter(slot -> slot.free() && slot.node().equals(node)).findFirst();
-    }
-
-    /// The client that once had this process number; empty if its node does not have the operation.
-    Optional<ClientSlot> ofProcess(long process, String operation) {
-        return Optional.of(slots.get(Math.floorMod(process, slots.size())))
-                .filter(slot -> cluster.serves(slot.node(), operation));
-    }
-
-    boolean hasClientOf(NodeId node) {
-        return slots.stream().anyMatch(slot -> slot.node().equals(node));
+        return open.size() + opener.count() >= pool.maxOpen()
+                ? Optional.empty()
+                : pool.free(preferred, operation);
     }
 
     void begin(ClientSlot slot, Operation planned, Consumer<Completion> then) {
@@ -489,7 +378,7 @@ final class Clients implements AutoCloseable {
         call.then.accept(result);
         if (completion instanceof Completion.Ok done) {
             spec.workload().then(call.operation, done).ifPresent(next -> followUp(call.slot, next));
-            if (probesLeases) {
+            if (pool.probesLeases()) {
                 recorder.leaseProbe.noteAcknowledged(
                         call.slot.node(), call.operation, call.beganNanos);
                 recorder.leaseProbe.dueReadBack().ifPresent(this::readBack);
@@ -507,7 +396,7 @@ final class Clients implements AutoCloseable {
     }
 
     private void readBack(LeaseProbe.ReadBack due) {
-        Optional<ClientSlot> client = freeAt(due.node());
+        Optional<ClientSlot> client = pool.freeAt(due.node());
         Optional<Operation> read =
                 spec.workload().keys(due.change()).stream()
                         .findFirst()
@@ -527,8 +416,7 @@ final class Clients implements AutoCloseable {
     }
 
     private long pauseAfterFailureNanos() {
-        boolean isDown =
-                failuresSinceAnswer / (slots.size() - (shared - regular)) >= FAILURES_OF_OUTAGE;
+        boolean isDown = failuresSinceAnswer / pool.sizeWithoutSpares() >= FAILURES_OF_OUTAGE;
         return isDown && spec.cluster().isRealTime() ? IN_OUTAGE_NANOS : AFTER_FAILURE_NANOS;
     }
 
@@ -572,7 +460,7 @@ final class Clients implements AutoCloseable {
         closed = true;
         retries.close();
         giveUp();
-        slots.forEach(ClientSlot::close);
+        pool.close();
     }
 
     /// @param id under which the nodes record it; empty: they do not, and it cannot be repeated

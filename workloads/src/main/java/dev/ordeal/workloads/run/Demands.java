@@ -109,8 +109,8 @@ final class Demands {
                     nodes.stream()
                             .filter(node -> cluster.serves(node, demand.f()))
                             .filter(node ->
-                                    clients.freeAt(node).isPresent()
-                                            || (movesClients && !clients.hasClientOf(node)))
+                                    clients.pool.freeAt(node).isPresent()
+                                            || (movesClients && !clients.pool.hasClientOf(node)))
                             .toList();
             DemandTargets targets =
                     targetsByKind.computeIfAbsent(
@@ -119,7 +119,9 @@ final class Demands {
                     targets.choose(available, leader.get().orElse(null)).orElse(inTurn.node());
             targets.noteAsked(target);
             ClientSlot client =
-                    target.equals(inTurn.node()) ? inTurn : clients.freeAt(target).orElse(inTurn);
+                    target.equals(inTurn.node())
+                            ? inTurn
+                            : clients.pool.freeAt(target).orElse(inTurn);
             if (!client.node().equals(target)) {
                 client.moveTo(target);
             }

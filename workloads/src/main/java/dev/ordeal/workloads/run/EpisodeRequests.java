@@ -60,7 +60,8 @@ final class EpisodeRequests {
     }
 
     private CompletableFuture<CallResult> whenFree(Request request, long extraNanos) {
-        ClientSlot client = clients.ofEpisode(request.client(), request.operation()).orElse(null);
+        ClientSlot client =
+                clients.pool.ofEpisode(request.client(), request.operation()).orElse(null);
         if (load.isOver() || client == null) {
             return completedFuture(
                     new CallResult(new Completion.Failed("it was not sent"), Responses.NONE));

@@ -204,7 +204,7 @@ final class Healing {
     private List<NodeId> nodesToRead() {
         List<NodeId> nodes =
                 new ArrayList<>(workload.readsEveryNode() ? cluster.nodes() : List.of());
-        nodes.removeIf(it -> cluster.lost().contains(it) || !clients.hasClientOf(it));
+        nodes.removeIf(it -> cluster.lost().contains(it) || !clients.pool.hasClientOf(it));
         return nodes;
     }
 

@@ -228,7 +228,7 @@ final class KeyScripts {
     /// The check of progress does not ask again for what fails here, since it may never have worked.
     private CompletableFuture<CallResult> send(int lane, Operation operation) {
         return requests.send(
-                        new Episode.Request(clients.firstSpareClient() + lane, operation),
+                        new Episode.Request(clients.pool.firstSpareClient() + lane, operation),
                         EXTRA_TIMEOUT_NANOS)
                 .thenApply(result -> {
                     clients.answers.forget(operation.requiredKey());

@@ -80,7 +80,7 @@ final class ReadRound {
 
     private void beginWhileFree(NodeQueue queue) {
         while (queue.hasWork()) {
-            Optional<ClientSlot> client = clients.freeAt(queue.node);
+            Optional<ClientSlot> client = clients.pool.freeAt(queue.node);
             if (client.isEmpty()) {
                 return;
             }

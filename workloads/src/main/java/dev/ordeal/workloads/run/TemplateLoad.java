@@ -55,7 +55,7 @@ final class TemplateLoad {
                         command ->
                                 templates
                                         .runningContainerOf(command)
-                                        .flatMap(clients::freeAt)
+                                        .flatMap(clients.pool::freeAt)
                                         .isPresent())
                 .ifPresent(command -> begin(command, value));
     }
@@ -97,7 +97,7 @@ final class TemplateLoad {
 
     /// If no container runs, the history shall show the attempt.
     private Optional<ClientSlot> freeSlot(TestCommand command) {
-        return clients.freeAt(templates.runningContainerOf(command).orElse(command.node()));
+        return clients.pool.freeAt(templates.runningContainerOf(command).orElse(command.node()));
     }
 
     private void begin(TestCommand command, @Nullable String value) {

@@ -64,7 +64,7 @@ final class UntilAnswered {
             Optional<ClientSlot> free =
                     next.node == null
                             ? clients.free(next.client, next.operation)
-                            : freeByNode.computeIfAbsent(next.node, clients::freeAt);
+                            : freeByNode.computeIfAbsent(next.node, clients.pool::freeAt);
             if (free.isPresent()) {
                 freeByNode.clear();
                 clients.send(free.get(), next.operation, result -> ended(next, result));
