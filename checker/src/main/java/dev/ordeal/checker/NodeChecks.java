@@ -20,6 +20,7 @@ import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.commit.WriteCounts;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
+import dev.ordeal.checker.history.Outcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The checks of the facts about nodes: `commit` and `election`.
@@ -38,6 +40,15 @@ final class NodeChecks {
     static final String ELECTION = "election";
 
     private static final String NO_LINE = "no line in the nodes' logs matched the pattern of ";
+
+    /// The operations of the built-in workloads that every replicated log must contain.
+    private static final Set<String> WRITES =
+            Set.of("write", "cas", "append", "add", "enqueue", "increment", "transfer");
+
+    /// A system may batch writes into one entry. So many entries are a comparison however many writes each of them holds.
+    private static final int ENOUGH_ENTRIES = 100;
+
+    private static final int MAX_WRITES_PER_ENTRY = 10;
 
     private NodeChecks() {}
 
@@ -77,10 +88,38 @@ final class NodeChecks {
                                 ClusterFacts.isReplica(name, /* hasLoggedEntry= */ false)
                                         && !overlap.nodes.contains(name))
                         .toList();
-        return partial(
-                withTornLines(withWriteCounts(finding, facts), run, facts),
-                leftOut,
-                "no entry of %s was compared with that of another node: check the pattern of applied");
+        Finding ofAllNodes =
+                partial(
+                        withTornLines(withWriteCounts(finding, facts), run, facts),
+                        leftOut,
+                        "no entry of %s was compared with that of another node: check the pattern of applied");
+        return requireEnoughEntries(ofAllNodes, overlap.indexes, run.history(), facts);
+    }
+
+    /// Makes a valid finding undecided if the compared entries are far fewer than the acknowledged writes, as when the pattern matches
+    /// only a new leader's empty entry. A digest of the state covers all earlier entries, so a few of those are enough.
+    private static Finding requireEnoughEntries(
+            Finding finding, long indexes, History history, ClusterFacts facts) {
+        if (!(finding.verdict() instanceof Verdict.Valid) || indexes >= ENOUGH_ENTRIES) {
+            return finding;
+        }
+        long writes =
+                IntStream.range(0, history.size())
+                        .filter(i ->
+                                history.outcome(i) == Outcome.OK && WRITES.contains(history.f(i)))
+                        .count();
+        boolean hasDigests =
+                facts.nodes().stream()
+                        .flatMap(node -> node.applied().stream())
+                        .anyMatch(applied -> applied.entry().digest() != null);
+        if (hasDigests || writes <= MAX_WRITES_PER_ENTRY * indexes) {
+            return finding;
+        }
+        String sentence =
+                "the nodes' logs were compared at only %s, although %s writes were acknowledged: let the pattern of applied match every entry"
+                        .formatted(indexes == 1 ? "1 index" : indexes + " indexes", writes);
+        return finding.with(new Verdict.Undecided(sentence))
+                .because(UndecidedReason.NOTHING_TO_CHECK);
     }
 
     /// The indexes at which entries were compared, and the nodes whose entries those were.

@@ -107,6 +107,23 @@ final class LoggedRulesTest {
         assertThat(LoggedRun.judge("commit", run.end())).containsPattern("^" + verdict);
     }
 
+    @ParameterizedTest
+    @CsvSource({"60, 60, valid", "60, 10, valid", "60, 1, undecided", "5, 1, valid"})
+    void logsAgreeOnlyIfTheyHaveAFairShareOfTheWrites(int writes, int logged, String verdict)
+            throws IOException {
+        LoggedRun run = new LoggedRun(folder, Rule.APPLIED);
+        for (int index = 1; index <= writes; index++) {
+            int process = run.invoke("write", "k", "v" + index);
+            String line = "applies %s: k=v%s".formatted(index, index);
+            if (index <= logged) {
+                LoggedRun.NODES.forEach(node -> run.log(node, line));
+            }
+            run.complete(process, Outcome.OK);
+        }
+
+        assertThat(LoggedRun.judge("commit", run.end())).startsWith(verdict);
+    }
+
     @Test
     void describedOperationsAreIdentifiedByTheirValue() throws IOException {
         LoggedRun run = new LoggedRun(folder, Rule.APPLIED);
