@@ -65,6 +65,7 @@ final class SessionClient {
         Optional<String> failure = needsLogin ? login(timeout, log).ensure() : Optional.empty();
         variables.put(Variables.CLIENT, session.client);
         if (needed.contains(Variables.REQUEST_NUMBER)) {
+            variables.put(Variables.CLIENT, sessions.firstClientId + session.client);
             variables.put(Variables.REQUEST_NUMBER, session.requestNumber.incrementAndGet());
         }
         sessions.addValues(operation, variables);

@@ -22,6 +22,9 @@ public final class Sessions {
     /// That of `setup`, whose values are for all clients.
     final Session setup = new Session(0);
 
+    /// What is added to `{client}` in the requests that have a `{request_number}`.
+    volatile int firstClientId;
+
     private final int clients;
     private final Map<Integer, Session> byClient = new ConcurrentHashMap<>();
     private final Map<String, Map<String, Object>> valuesByKey = new ConcurrentHashMap<>();
@@ -49,6 +52,15 @@ public final class Sessions {
                         .mapToLong(operation -> Flow.of(operation.call()).maxTimeouts())
                         .reduce(1, Math::max);
         return Math.clamp(2 * (2 * Login.TIMEOUTS * ofLogins + 4 * ofSteps), 1, 1_000_000);
+    }
+
+    /// See [dev.ordeal.nemesis.system.ClientSessions#renumberClients].
+    public void renumberClients(int firstId) {
+        // The id of a client that logs in may be part of the name of its account.
+        if (rules.logins().isEmpty()) {
+            firstClientId = firstId;
+            byClient.values().forEach(session -> session.requestNumber.set(0));
+        }
     }
 
     Session of(long process) {

@@ -437,11 +437,26 @@ class YamlSystem extends DescribedSystem
         isSetUp = false;
         keyCreations.clear();
         for (OwnLoad.Kind kind : description.load.operations.creatingKeys()) {
-            keys.get()
-                    .forEach(key ->
-                            keyCreations.add(
-                                    new Operation(kind.name(), key, kind.name() + "-" + key)));
+            keys.get().forEach(key -> keyCreations.add(creation(kind, key)));
         }
+    }
+
+    @Override
+    public List<Operation> creationsOf(String key) {
+        return description.load.operations.creatingKeys().stream()
+                .map(kind -> creation(kind, key))
+                .toList();
+    }
+
+    @Override
+    public void renumberClients(int firstId) {
+        if (sessions != null) {
+            sessions.renumberClients(firstId);
+        }
+    }
+
+    private static Operation creation(OwnLoad.Kind kind, String key) {
+        return new Operation(kind.name(), key, kind.name() + "-" + key);
     }
 
     /// Only in a simulation is it certain that the database is the run's own, since no other can be reached there.

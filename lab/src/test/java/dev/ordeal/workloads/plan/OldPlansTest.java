@@ -75,9 +75,19 @@ final class OldPlansTest {
                 .isEqualTo(settingsOf(plan(7, "sim", "{}")));
     }
 
+    /// Real nodes may have the data of the run that stored the plan.
+    @Test
+    void onlyASimulationOfAnOlderPlanDoesNotLookForOldData() throws IOException {
+        assertThat(settingsOf(plan(9, "virtual", "{}")))
+                .map(ReplaySetting::toString)
+                .containsExactly("keys-are-assumed-empty");
+        assertThat(settingsOf(plan(9, "process", "{}"))).isEmpty();
+        assertThat(settingsOf(plan(10, "virtual", "{}"))).isEmpty();
+    }
+
     /// This fails if a setting is renamed or removed, although stored plans have its name.
     @Test
-    void theOldestPlanOfAnApplicationHasEverySetting() throws IOException {
+    void theOldestPlanOfAnApplicationOnRealNodesHasAllOtherSettings() throws IOException {
         ObjectNode plan = plan(6, "docker", "{}");
         plan.withObjectProperty("spec").put("workload", "operations");
 

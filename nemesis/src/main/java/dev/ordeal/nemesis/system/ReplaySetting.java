@@ -69,7 +69,10 @@ public enum ReplaySetting {
 
     /// Tables are read with a plain `select *`: each partition counts as a table, hidden rows and columns go unnoticed, and row
     /// counts include ignored tables.
-    TABLES_ARE_READ_PLAINLY;
+    TABLES_ARE_READ_PLAINLY,
+
+    /// The run does not read its keys before its first operation to look for data from before it.
+    KEYS_ARE_ASSUMED_EMPTY;
 
     /// Finds a setting by its name in plans.
     public static Optional<ReplaySetting> named(String name) {

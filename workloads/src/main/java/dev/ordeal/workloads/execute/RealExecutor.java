@@ -116,6 +116,7 @@ record RealExecutor(Cancellation cancellation) implements Executor {
                 cancellation.onCancel(() -> loop.after(0, runner::interrupt));
         try (interrupt) {
             loop.runUntil(runner.start());
+            runner.noteOnOldData().ifPresent(session::note);
             if (session.options().setup().choosesRate()
                     && RunDefaults.fitsLoadToMachine(session.plan().spec())) {
                 loop.runUntil(runner.warmUp());

@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Converts the tree of a plan in an older version of `plan.json` to the current version. This is the only class that knows how the
 /// versions differ. Where a release changed what a run does, the plans from before it get a [ReplaySetting].
@@ -98,11 +99,17 @@ final class OldPlans {
         if (takeFlag(rules, "hasLegacyReads") || (version < 7 && hasOwnLoad(plan))) {
             settings.addAll(BEFORE_7);
         }
-        if (takeFlag(rules, "hasShortWaits") || (version < 8 && isInRealTime(plan))) {
+        if (takeFlag(rules, "hasShortWaits")
+                || (version < 8 && runsOn(plan, ClusterKind::isRealTime))) {
             settings.add(ReplaySetting.FAULTS_WAIT_BRIEFLY);
         }
         if (takeFirstVersion(rules, version) < 9) {
             settings.addAll(BEFORE_9);
+        }
+        // More reads would change the course of a simulation. Real nodes never repeat theirs, and
+        // may have the data of the run that stored this plan.
+        if (runsOn(plan, ClusterKind::isVirtual)) {
+            settings.add(ReplaySetting.KEYS_ARE_ASSUMED_EMPTY);
         }
         rules.putIfAbsent("replaySettings", rules.arrayNode());
         if (rules.get("replaySettings") instanceof ArrayNode names) {
@@ -115,10 +122,8 @@ final class OldPlans {
                 .contains(plan.at("/spec/workload").asText());
     }
 
-    private static boolean isInRealTime(ObjectNode plan) {
-        return ClusterKind.named(plan.at("/spec/cluster").asText())
-                .filter(ClusterKind::isRealTime)
-                .isPresent();
+    private static boolean runsOn(ObjectNode plan, Predicate<ClusterKind> kinds) {
+        return ClusterKind.named(plan.at("/spec/cluster").asText()).filter(kinds).isPresent();
     }
 
     /// Removes a flag from the rules, and returns whether it was set.

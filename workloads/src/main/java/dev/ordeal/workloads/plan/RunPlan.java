@@ -315,6 +315,12 @@ public record RunPlan(
         return new RunPlan(merged, strikes, demands, finalReads(spec, demands, merged), episodes);
     }
 
+    /// A value that no planned operation writes, for the changes with which a run prepares its keys.
+    @Internal
+    public static String valueBeforeLoad(int number) {
+        return Texts.PLAIN.value(VALUES / 100 * 97 + number, 0);
+    }
+
     /// A value that no planned operation writes, for the writes with which a run waits for followers.
     @Internal
     public static String valueAfterHealing(int number) {

@@ -2,9 +2,12 @@ package dev.ordeal.workloads.run;
 
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.Responses;
+import dev.ordeal.checker.history.Result;
 import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -46,5 +49,18 @@ record CallResult(Completion completion, Responses responses) {
             case Completion.Failed(String why) -> why;
             case Completion.Unknown(String why) -> why;
         };
+    }
+
+    /// What this operation has seen; empty if it did not succeed. A read whose successful response has no value counts as one of an
+    /// absent key, because many stores answer that way. It is a guess, so it is only for operations before the load.
+    Optional<Result> seenBy(Operation operation) {
+        if (completion instanceof Completion.Ok ok) {
+            return Optional.of(ok.seen());
+        }
+        return completion instanceof Completion.Unknown
+                        && operation.reads()
+                        && responses.status() / 100 == 2
+                ? Optional.of(new Result.Value(null))
+                : Optional.empty();
     }
 }

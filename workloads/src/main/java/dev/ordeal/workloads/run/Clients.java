@@ -81,6 +81,7 @@ final class Clients implements AutoCloseable {
     private @Nullable Duration longTimeout;
     private @Nullable UnreadableAnswers unreadable;
     private @Nullable LeaderSeekers seekers;
+    private @Nullable KeyTag keyTag;
 
     /// Creates the clients that a run of this plan needs.
     static Clients of(Scenario scenario, Cluster cluster, Recorder recorder) {
@@ -158,7 +159,13 @@ final class Clients implements AutoCloseable {
                                 flow -> scheduler.after(0, () -> recordFlow(flow))));
     }
 
-    private List<String> builtInKeys(RunPlan plan) {
+    /// From now on, all operations go to the keys with this tag, and the history names those.
+    void tagKeys(KeyTag tag) {
+        keyTag = tag;
+    }
+
+    /// Lists the keys that a plan of a built-in workload uses.
+    List<String> builtInKeys(RunPlan plan) {
         Workload workload = spec.workload();
         if (workload.own().isPresent()) {
             return List.of();
@@ -272,7 +279,8 @@ final class Clients implements AutoCloseable {
             Operation planned,
             List<Retry> again,
             Consumer<CallResult> then) {
-        Operation operation = spec.workload().begin(planned, seen);
+        Operation operation =
+                spec.workload().begin(keyTag == null ? planned : keyTag.apply(planned), seen);
         Optional<OperationId> id = connection.identify(operation);
         Call call = new Call(slot, slot.process(), operation, scheduler.nanos(), id, again, then);
         open.put(slot, call);

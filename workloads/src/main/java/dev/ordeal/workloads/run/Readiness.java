@@ -149,7 +149,7 @@ final class Readiness {
     }
 
     /// The time limit of a step of the start. Real nodes get more time while they make progress.
-    private LongPredicate startPatience() {
+    LongPredicate startPatience() {
         if (spec.cluster() == RunSpec.ClusterKind.SIM) {
             return polling.patience(startTimeout.toNanos());
         }

@@ -12,11 +12,12 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.workload.KeyLifetime;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The keys of a run: decides at its start whether they [retire][KeyRotation], and reads the retired ones back at its end.
+/// The keys of a run: keeps them clear of [old data][OldData], decides at its start whether they [retire][KeyRotation], and reads the retired ones back at its end.
 final class RunKeys {
     /// Retired keys are read in batches. Each has the whole time limit, so that the length of the run does not matter.
     private static final int BATCH = 100;
@@ -24,8 +25,8 @@ final class RunKeys {
     /// The first final reads of a plan are those of the keys with which the run tests that the cluster answers.
     private static final int KEYS_OF_DEMANDS = 20;
 
-    /// How long the trial of a fresh key waits for its change to show, if reads may lag.
-    private static final long LAG_NANOS = 10_000_000_000L;
+    /// How long a change before the load may take to show, if reads may lag.
+    static final long LAG_NANOS = 10_000_000_000L;
 
     private final Scenario scenario;
     private final RunSpec spec;
@@ -34,6 +35,8 @@ final class RunKeys {
     private final Recorder recorder;
     private final Readiness readiness;
     private final Polling polling;
+    private final OldData oldData;
+    private OldData.Keys chosen = OldData.Keys.PLANNED;
 
     /// Null if the run keeps its keys.
     private @Nullable KeyRotation rotation;
@@ -51,9 +54,20 @@ final class RunKeys {
         this.recorder = recorder;
         this.readiness = readiness;
         this.polling = new Polling(cluster.scheduler());
+        this.oldData = new OldData(scenario, cluster, clients, recorder);
     }
 
-    /// Call it when the cluster has given its first answers.
+    /// Makes sure that the keys have no data from before the run. Call it when the nodes have started, before any other operation.
+    CompletableFuture<Void> avoidOldData() {
+        return oldData.avoid(readiness::startPatience).thenAccept(keys -> chosen = keys);
+    }
+
+    /// What the run has done about data from before it; empty if it has found none.
+    Optional<String> noteOnOldData() {
+        return oldData.note();
+    }
+
+    /// Decides whether the keys retire. Call it when the cluster has given its first answers.
     CompletableFuture<Void> prepare() {
         boolean readsLag = scenario.staleReadsCheck().isPresent();
         long operations = scenario.plan().arrivals().size();
@@ -82,9 +96,14 @@ final class RunKeys {
         if (lifetime.equals(KeyLifetime.PLANNED) || spec.nodesRecordElections()) {
             return completedFuture(true);
         }
-        return cluster.sessions().filter(ClientSessions::createsKeysAtStart).isPresent()
-                ? completedFuture(false)
-                : trial.run();
+        if (cluster.sessions().filter(ClientSessions::createsKeysAtStart).isPresent()) {
+            return completedFuture(false);
+        }
+        return switch (chosen) {
+            case PLANNED -> trial.run();
+            case TAGGED -> completedFuture(true);
+            case RESET -> completedFuture(false);
+        };
     }
 
     KeyRotation.Routed route(Operation planned) {

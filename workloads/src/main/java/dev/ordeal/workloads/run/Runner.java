@@ -101,7 +101,8 @@ public final class Runner {
         return stop.orCutShort(
                 cluster.start()
                         .thenRun(leaders::start)
-                        .thenCompose(started -> readiness.open())
+                        .thenCompose(started -> keys.avoidOldData())
+                        .thenCompose(chosen -> readiness.open())
                         .thenCompose(opened -> readiness.awaitFirstAnswers())
                         .thenCompose(answered -> keys.prepare())
                         .thenCompose(prepared -> clients.openIfSlow())
@@ -226,6 +227,11 @@ public final class Runner {
     /// The rate that the warm-up has chosen; empty if there was none, or it has not ended.
     public Optional<ChosenRate> chosenRate() {
         return traffic.chosenRate();
+    }
+
+    /// What the start has done about data from before the run; empty if it has found none.
+    public Optional<String> noteOnOldData() {
+        return keys.noteOnOldData();
     }
 
     /// The strikes so far, with their actual times and nodes.

@@ -32,6 +32,7 @@ import dev.ordeal.results.report.Reports;
 import dev.ordeal.results.report.Summary;
 import dev.ordeal.results.report.TextReport;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.run.OldData;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -181,6 +182,7 @@ public record JudgedRun(
     /// The notes that the text of the report does not have.
     private static List<String> remarks(RunDirectory directory, RunFacts facts, History history) {
         List<String> remarks = new ArrayList<>();
+        OldData.noteIn(history).map(Printable::line).ifPresent(remarks::add);
         LateWork.noteIn(history).ifPresent(remarks::add);
         logLevelNote(history).ifPresent(remarks::add);
         if (!facts.ofSearch()) {

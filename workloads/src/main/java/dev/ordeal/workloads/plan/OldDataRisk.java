@@ -1,0 +1,41 @@
+package dev.ordeal.workloads.plan;
+
+import dev.ordeal.nemesis.system.Attached;
+import dev.ordeal.nemesis.system.ClientSessions;
+import dev.ordeal.nemesis.system.ReplaySetting;
+import dev.ordeal.nemesis.system.TestedSystem;
+
+/// Whether the nodes of a run may have data from before it.
+public enum OldDataRisk {
+    /// The nodes start empty.
+    NONE,
+
+    /// The run starts new nodes, but the user's image or start command may bring data along.
+    FROM_IMAGE,
+
+    /// The nodes were running before, so every earlier run has left its data there.
+    FROM_EARLIER_RUNS;
+
+    /// The package of Ordeal's own adapters, which start their nodes on empty directories.
+    private static final String OWN_ADAPTERS = "dev.ordeal.systems.";
+
+    public static OldDataRisk of(Scenario scenario) {
+        RunSpec spec = scenario.spec();
+        // Nodes that record what they apply are checked from their first entry on.
+        if (scenario.rules().has(ReplaySetting.KEYS_ARE_ASSUMED_EMPTY)
+                || spec.nodesRecordElections()) {
+            return NONE;
+        }
+        return KnownSystems.named(spec.system()).map(OldDataRisk::of).orElse(NONE);
+    }
+
+    private static OldDataRisk of(TestedSystem system) {
+        if (system instanceof Attached attached && !attached.removesItsNodes()) {
+            return FROM_EARLIER_RUNS;
+        }
+        boolean isDescribed = system instanceof ClientSessions;
+        return isDescribed || !system.getClass().getName().startsWith(OWN_ADAPTERS)
+                ? FROM_IMAGE
+                : NONE;
+    }
+}
