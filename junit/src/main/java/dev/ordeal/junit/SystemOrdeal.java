@@ -14,12 +14,14 @@ import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.Goals;
+import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.plan.SpareClients;
+import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.regression.Regression;
 import dev.ordeal.workloads.regression.RegressionFile;
 import dev.ordeal.workloads.regression.Retest;
@@ -198,21 +200,17 @@ public final class SystemOrdeal {
         String problem = "there is no workload \"" + workload + "\"";
         RunSpec spec =
                 new RunSpec(
-                        Workload.named(workload)
-                                .orElseThrow(() -> new IllegalArgumentException(problem)),
-                        name,
+                        new SystemSpec(name, cluster, nodes).planting(bug),
+                        new LoadSpec(
+                                Workload.named(workload)
+                                        .orElseThrow(() -> new IllegalArgumentException(problem)),
+                                time,
+                                clients.orElse(RunDefaults.CLIENTS),
+                                rate.orElse(RunDefaults.RATE),
+                                keys,
+                                timeout),
                         Faults.parse(faults, system),
-                        time,
-                        seed,
-                        nodes,
-                        clients.orElse(RunDefaults.CLIENTS),
-                        rate.orElse(RunDefaults.RATE),
-                        keys,
-                        timeout,
-                        cluster,
-                        bug,
-                        true,
-                        false);
+                        seed);
         return planned(spec, Conditions.calm(SimulatedSystems.tuning(name)));
     }
 

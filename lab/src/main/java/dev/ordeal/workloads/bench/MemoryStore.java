@@ -11,14 +11,15 @@ import dev.ordeal.nemesis.simulated.SimulatedNode;
 import dev.ordeal.nemesis.simulated.SimulatedSystem;
 import dev.ordeal.nemesis.simulated.Tuning;
 import dev.ordeal.nemesis.system.NodeStatus;
+import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -137,20 +138,16 @@ public final class MemoryStore implements SimulatedSystem {
     public static Scenario scenario(Workload workload, Duration time, long seed) {
         RunSpec spec =
                 new RunSpec(
-                        workload,
-                        NAME,
+                        new SystemSpec(NAME, RunSpec.ClusterKind.SIM, 5),
+                        new LoadSpec(
+                                workload,
+                                time,
+                                RunDefaults.CLIENTS,
+                                RunDefaults.RATE,
+                                RunDefaults.KEYS,
+                                Duration.ofSeconds(RunDefaults.TIMEOUT_SECONDS)),
                         List.of(),
-                        time,
-                        seed,
-                        5,
-                        RunDefaults.CLIENTS,
-                        RunDefaults.RATE,
-                        RunDefaults.KEYS,
-                        Duration.ofSeconds(RunDefaults.TIMEOUT_SECONDS),
-                        RunSpec.ClusterKind.SIM,
-                        /* bug= */ null,
-                        Map.of(),
-                        false);
+                        seed);
         return Scenario.of(spec, Simulation.calm(spec)).ignoring(RunSpec.FROM_NODES);
     }
 }

@@ -7,12 +7,14 @@ import dev.ordeal.node.bug.Bugs;
 import dev.ordeal.node.raft.Settings;
 import dev.ordeal.systems.raft.sim.RaftTuning;
 import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.LoadVariant;
 import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.plan.Texts;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
@@ -341,20 +343,17 @@ public record Recipe(
     public Scenario scenario(ClusterKind cluster, @Nullable Bug bug, long seed) {
         RunSpec spec =
                 new RunSpec(
-                        Workload.named(workload).orElseThrow(),
-                        RunSpec.DEFAULT_SYSTEM,
+                        new SystemSpec(RunSpec.DEFAULT_SYSTEM, cluster, nodes)
+                                .planting(bug == null ? null : bug.id()),
+                        new LoadSpec(
+                                Workload.named(workload).orElseThrow(),
+                                RUN,
+                                load.clients,
+                                load.rate,
+                                load.keys,
+                                TIMEOUT),
                         Faults.parse(faults),
-                        RUN,
-                        seed,
-                        nodes,
-                        load.clients,
-                        load.rate,
-                        load.keys,
-                        TIMEOUT,
-                        cluster,
-                        bug == null ? null : bug.id(),
-                        true,
-                        false);
+                        seed);
         return new Scenario(
                 spec,
                 Conditions.calm(tuning),

@@ -8,11 +8,13 @@ import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
@@ -99,24 +101,25 @@ public record Setting(
                 Systems.named(system)
                         .orElseThrow(() -> new IllegalArgumentException("there is no " + system));
         return new RunSpec(
-                Workload.named(workload)
-                        .orElseThrow(() ->
-                                new IllegalArgumentException("there is no workload " + workload)),
-                system,
+                new SystemSpec(
+                        system,
+                        ClusterKind.named(cluster)
+                                .orElseThrow(() ->
+                                        new IllegalArgumentException(
+                                                "there is no cluster " + cluster)),
+                        nodes),
+                new LoadSpec(
+                        Workload.named(workload)
+                                .orElseThrow(() ->
+                                        new IllegalArgumentException(
+                                                "there is no workload " + workload)),
+                        time,
+                        RunDefaults.CLIENTS,
+                        rate,
+                        RunDefaults.KEYS,
+                        Duration.ofSeconds(RunDefaults.TIMEOUT_SECONDS)),
                 Faults.parse(faults, tested),
-                time,
-                seed,
-                nodes,
-                RunDefaults.CLIENTS,
-                rate,
-                RunDefaults.KEYS,
-                Duration.ofSeconds(RunDefaults.TIMEOUT_SECONDS),
-                ClusterKind.named(cluster)
-                        .orElseThrow(() ->
-                                new IllegalArgumentException("there is no cluster " + cluster)),
-                null,
-                true,
-                false);
+                seed);
     }
 
     /// The scenario of one run.

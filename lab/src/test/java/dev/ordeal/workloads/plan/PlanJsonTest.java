@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -45,20 +46,23 @@ final class PlanJsonTest {
         int nodes = 2 + random.nextInt(4);
         RunSpec spec =
                 new RunSpec(
-                        OurService.workloads().get(random.nextInt(OurService.workloads().size())),
-                        RunSpec.DEFAULT_SYSTEM,
+                        new SystemSpec(
+                                        RunSpec.DEFAULT_SYSTEM,
+                                        random.nextBoolean() ? ClusterKind.SIM : ClusterKind.DOCKER,
+                                        nodes)
+                                .planting(random.nextBoolean() ? null : "local-read")
+                                .withOptions(
+                                        random.nextBoolean() ? Map.of() : Map.of("fsync", "off")),
+                        new LoadSpec(
+                                OurService.workloads()
+                                        .get(random.nextInt(OurService.workloads().size())),
+                                Duration.ofMillis(1_000 + random.nextInt(3_000)),
+                                nodes + random.nextInt(10),
+                                1 + 50 * random.nextDouble(),
+                                1 + random.nextInt(5),
+                                Duration.ofMillis(200 + random.nextInt(1_000))),
                         Faults.all().stream().filter(fault -> random.nextBoolean()).toList(),
-                        Duration.ofMillis(1_000 + random.nextInt(3_000)),
-                        random.nextLong(),
-                        nodes,
-                        nodes + random.nextInt(10),
-                        1 + 50 * random.nextDouble(),
-                        1 + random.nextInt(5),
-                        Duration.ofMillis(200 + random.nextInt(1_000)),
-                        random.nextBoolean() ? ClusterKind.SIM : ClusterKind.DOCKER,
-                        random.nextBoolean() ? null : "local-read",
-                        random.nextBoolean(),
-                        false);
+                        random.nextLong());
         Scenario scenario = Scenario.of(spec, Conditions.drawn(new SimulatedRaft(), false, random));
         if (nodes > 2 && random.nextBoolean()) {
             Link link = new Link(new NodeId("n3"), new NodeId("n1"));
@@ -158,20 +162,16 @@ final class PlanJsonTest {
 
     private static RunSpec spec(String system, ClusterKind cluster, int nodes, Duration time) {
         return new RunSpec(
-                Workload.named("register").orElseThrow(),
-                system,
+                new SystemSpec(system, cluster, nodes),
+                new LoadSpec(
+                        Workload.named("register").orElseThrow(),
+                        time,
+                        2 * nodes,
+                        5,
+                        2,
+                        Duration.ofSeconds(1)),
                 Faults.parse("kill"),
-                time,
-                42,
-                nodes,
-                2 * nodes,
-                5,
-                2,
-                Duration.ofSeconds(1),
-                cluster,
-                null,
-                true,
-                false);
+                /* seed= */ 42);
     }
 
     private static Scenario small() {

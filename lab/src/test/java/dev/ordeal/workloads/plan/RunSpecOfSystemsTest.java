@@ -21,20 +21,10 @@ final class RunSpecOfSystemsTest {
     private static RunSpec spec(
             int nodes, int clients, double rate, int keys, Duration time, String faults) {
         return new RunSpec(
-                new Register(),
-                RunSpec.DEFAULT_SYSTEM,
+                new SystemSpec(RunSpec.DEFAULT_SYSTEM, ClusterKind.PROCESS, nodes),
+                new LoadSpec(new Register(), time, clients, rate, keys, Duration.ofSeconds(1)),
                 Faults.parse(faults),
-                time,
-                1,
-                nodes,
-                clients,
-                rate,
-                keys,
-                Duration.ofSeconds(1),
-                ClusterKind.PROCESS,
-                null,
-                true,
-                false);
+                /* seed= */ 1);
     }
 
     @Test
@@ -67,20 +57,10 @@ final class RunSpecOfSystemsTest {
 
     private static RunSpec of(Workload workload, String system, ClusterKind cluster) {
         return new RunSpec(
-                workload,
-                system,
+                new SystemSpec(system, cluster, 3),
+                new LoadSpec(workload, Duration.ofSeconds(30), 6, 10, 10, Duration.ofSeconds(1)),
                 List.of(),
-                Duration.ofSeconds(30),
-                1,
-                3,
-                6,
-                10,
-                10,
-                Duration.ofSeconds(1),
-                cluster,
-                null,
-                true,
-                false);
+                /* seed= */ 1);
     }
 
     /// A check that cannot apply must be absent, not undecided.

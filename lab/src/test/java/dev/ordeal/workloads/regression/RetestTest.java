@@ -19,10 +19,12 @@ import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Arrival;
+import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.triage.BugId;
 import dev.ordeal.workloads.triage.Confirmed;
@@ -53,20 +55,16 @@ final class RetestTest {
     private static Scenario plan() {
         RunSpec spec =
                 new RunSpec(
-                        new Register(),
-                        RunSpec.DEFAULT_SYSTEM,
+                        new SystemSpec(RunSpec.DEFAULT_SYSTEM, ClusterKind.SIM, 3),
+                        new LoadSpec(
+                                new Register(),
+                                Duration.ofSeconds(1),
+                                6,
+                                50,
+                                3,
+                                Duration.ofSeconds(1)),
                         List.of(),
-                        Duration.ofSeconds(1),
-                        1,
-                        3,
-                        6,
-                        50,
-                        3,
-                        Duration.ofSeconds(1),
-                        ClusterKind.SIM,
-                        null,
-                        true,
-                        false);
+                        /* seed= */ 1);
         Strike pause =
                 new Strike(
                         1,

@@ -16,9 +16,11 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.sim.VirtualTime;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.systems.raft.sim.RaftTuning;
+import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.Register;
 import java.nio.file.Path;
@@ -41,20 +43,11 @@ final class OverlappingStrikesTest {
 
     private static final RunSpec SPEC =
             new RunSpec(
-                    new Register(),
-                    RunSpec.DEFAULT_SYSTEM,
+                    new SystemSpec(RunSpec.DEFAULT_SYSTEM, ClusterKind.SIM, 3),
+                    new LoadSpec(
+                            new Register(), Duration.ofSeconds(4), 6, 50, 3, Duration.ofSeconds(1)),
                     Faults.parse("kill:one,kill:leader,pause:one,partition:one"),
-                    Duration.ofSeconds(4),
-                    1,
-                    3,
-                    6,
-                    50,
-                    3,
-                    Duration.ofSeconds(1),
-                    ClusterKind.SIM,
-                    null,
-                    true,
-                    false);
+                    /* seed= */ 1);
 
     @TempDir Path folder;
 

@@ -15,32 +15,44 @@ import org.jspecify.annotations.Nullable;
 /// @param nodes the number of nodes of all services
 /// @param directory receives a folder for every node
 /// @param seed for random parts of injections, such as which bit of a disk flips
-/// @param clocks whether the wall clocks of real nodes may be set wrong; the nodes then run with [FakeTime], and reading the time
-/// is slower
-/// @param disks whether the disks of real nodes may be full or lose their power; each node then has a disk of its own
-/// @param startTimeout the time that starting nodes get; they get more while they make progress ([StartPatience])
-/// @param allowed texts of [LogRules][dev.ordeal.nemesis.system.LogRules]: a failure of a node with one of them is to be expected
-/// @param notes receives sentences for the user, such as what the cluster found left over from an earlier run; called on any thread
-/// @param diskKind of simulated Linux machines; other clusters ignore it
-/// @param failures texts of lines that are failures in this run, beside those of the system
 /// @param versions null unless the nodes are upgraded; `system` is then the new version, which also has the clients
 public record ClusterSpec(
         int nodes,
         Path directory,
         TestedSystem system,
         long seed,
-        boolean clocks,
-        boolean disks,
-        Duration startTimeout,
-        List<String> allowed,
-        Consumer<String> notes,
-        DiskKind diskKind,
-        List<String> failures,
+        Machines machines,
+        Supervision supervision,
         @Nullable NodeVersions versions) {
     public static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     /// The greatest number of numbered nodes.
     public static final int MOST = 9;
+
+    /// The clocks and disks of the nodes.
+    ///
+    /// @param clocks whether the wall clocks of real nodes may be set wrong; the nodes then run with [FakeTime], and reading the time
+    ///     is slower
+    /// @param disks whether the disks of real nodes may be full or lose their power; each node then has a disk of its own
+    /// @param diskKind of simulated Linux machines; other clusters ignore it
+    public record Machines(boolean clocks, boolean disks, DiskKind diskKind) {}
+
+    /// How the cluster watches its nodes, and whom it tells about them.
+    ///
+    /// @param startTimeout the time that starting nodes get; they get more while they make progress ([StartPatience])
+    /// @param allowed texts of [LogRules][dev.ordeal.nemesis.system.LogRules]: a failure of a node with one of them is to be expected
+    /// @param failures texts of lines that are failures in this run, beside those of the system
+    /// @param notes receives sentences for the user, such as what the cluster found left over from an earlier run; called on any thread
+    public record Supervision(
+            Duration startTimeout,
+            List<String> allowed,
+            List<String> failures,
+            Consumer<String> notes) {
+        public Supervision {
+            allowed = List.copyOf(allowed);
+            failures = List.copyOf(failures);
+        }
+    }
 
     public ClusterSpec {
         if (nodes < 1 || (nodes > MOST && !system.services(1).areNamed())) {
@@ -48,59 +60,6 @@ public record ClusterSpec(
                     "a cluster has 1 to " + MOST + " nodes, not " + nodes);
         }
         directory = directory.toAbsolutePath().normalize();
-        allowed = List.copyOf(allowed);
-        failures = List.copyOf(failures);
-    }
-
-    /// A specification without further failures.
-    public ClusterSpec(
-            int nodes,
-            Path directory,
-            TestedSystem system,
-            long seed,
-            boolean clocks,
-            boolean disks,
-            Duration startTimeout,
-            List<String> allowed,
-            Consumer<String> notes,
-            DiskKind diskKind) {
-        this(
-                nodes,
-                directory,
-                system,
-                seed,
-                clocks,
-                disks,
-                startTimeout,
-                allowed,
-                notes,
-                diskKind,
-                List.of(),
-                null);
-    }
-
-    /// A specification with lenient disks.
-    public ClusterSpec(
-            int nodes,
-            Path directory,
-            TestedSystem system,
-            long seed,
-            boolean clocks,
-            boolean disks,
-            Duration startTimeout,
-            List<String> allowed,
-            Consumer<String> notes) {
-        this(
-                nodes,
-                directory,
-                system,
-                seed,
-                clocks,
-                disks,
-                startTimeout,
-                allowed,
-                notes,
-                DiskKind.LENIENT);
     }
 
     /// A specification whose random parts need not be repeatable.
@@ -108,116 +67,78 @@ public record ClusterSpec(
         this(nodes, directory, system, 1);
     }
 
+    /// A specification of one version, whose clocks and disks have no faults.
     public ClusterSpec(int nodes, Path directory, TestedSystem system, long seed) {
-        this(nodes, directory, system, seed, false, false, START_TIMEOUT, List.of(), note -> {});
+        this(
+                nodes,
+                directory,
+                system,
+                seed,
+                new Machines(/* clocks= */ false, /* disks= */ false, DiskKind.LENIENT),
+                new Supervision(START_TIMEOUT, List.of(), List.of(), note -> {}),
+                /* versions= */ null);
+    }
+
+    public boolean clocks() {
+        return machines.clocks;
+    }
+
+    public boolean disks() {
+        return machines.disks;
+    }
+
+    public DiskKind diskKind() {
+        return machines.diskKind;
+    }
+
+    public Duration startTimeout() {
+        return supervision.startTimeout;
+    }
+
+    public List<String> allowed() {
+        return supervision.allowed;
+    }
+
+    public List<String> failures() {
+        return supervision.failures;
+    }
+
+    public Consumer<String> notes() {
+        return supervision.notes;
     }
 
     public ClusterSpec withClocks() {
-        return new ClusterSpec(
-                nodes,
-                directory,
-                system,
-                seed,
-                true,
-                disks,
-                startTimeout,
-                allowed,
-                notes,
-                diskKind,
-                failures,
-                versions);
+        return with(new Machines(true, disks(), diskKind()));
     }
 
     public ClusterSpec withDisks() {
-        return new ClusterSpec(
-                nodes,
-                directory,
-                system,
-                seed,
-                clocks,
-                true,
-                startTimeout,
-                allowed,
-                notes,
-                diskKind,
-                failures,
-                versions);
+        return with(new Machines(clocks(), true, diskKind()));
     }
 
     public ClusterSpec withDiskKind(DiskKind kind) {
-        return new ClusterSpec(
-                nodes,
-                directory,
-                system,
-                seed,
-                clocks,
-                disks,
-                startTimeout,
-                allowed,
-                notes,
-                kind,
-                failures,
-                versions);
+        return with(new Machines(clocks(), disks(), kind));
     }
 
     public ClusterSpec withStartTimeout(Duration timeout) {
-        return new ClusterSpec(
-                nodes, directory, system, seed, clocks, disks, timeout, allowed, notes, diskKind,
-                failures, versions);
+        return with(new Supervision(timeout, allowed(), failures(), notes()));
     }
 
     public ClusterSpec allowing(List<String> texts) {
-        return new ClusterSpec(
-                nodes,
-                directory,
-                system,
-                seed,
-                clocks,
-                disks,
-                startTimeout,
-                texts,
-                notes,
-                diskKind,
-                failures,
-                versions);
+        return with(new Supervision(startTimeout(), texts, failures(), notes()));
     }
 
     public ClusterSpec failingOn(List<String> texts) {
-        return new ClusterSpec(
-                nodes,
-                directory,
-                system,
-                seed,
-                clocks,
-                disks,
-                startTimeout,
-                allowed,
-                notes,
-                diskKind,
-                texts,
-                versions);
+        return with(new Supervision(startTimeout(), allowed(), texts, notes()));
     }
 
     public ClusterSpec withNotes(Consumer<String> reader) {
-        return new ClusterSpec(
-                nodes,
-                directory,
-                system,
-                seed,
-                clocks,
-                disks,
-                startTimeout,
-                allowed,
-                reader,
-                diskKind,
-                failures,
-                versions);
+        return with(new Supervision(startTimeout(), allowed(), failures(), reader));
     }
 
     public ClusterSpec upgrading(NodeVersions both) {
         return with(system, both)
                 .failingOn(
-                        Stream.concat(failures.stream(), Stream.of(NodeVersions.UNFIT_JOB))
+                        Stream.concat(failures().stream(), Stream.of(NodeVersions.UNFIT_JOB))
                                 .toList());
     }
 
@@ -226,20 +147,16 @@ public record ClusterSpec(
         return versions == null ? this : with(versions.systemOf(NodeVersions.Version.OLD), null);
     }
 
+    private ClusterSpec with(Machines other) {
+        return new ClusterSpec(nodes, directory, system, seed, other, supervision, versions);
+    }
+
+    private ClusterSpec with(Supervision other) {
+        return new ClusterSpec(nodes, directory, system, seed, machines, other, versions);
+    }
+
     private ClusterSpec with(TestedSystem other, @Nullable NodeVersions both) {
-        return new ClusterSpec(
-                nodes,
-                directory,
-                other,
-                seed,
-                clocks,
-                disks,
-                startTimeout,
-                allowed,
-                notes,
-                diskKind,
-                failures,
-                both);
+        return new ClusterSpec(nodes, directory, other, seed, machines, supervision, both);
     }
 
     /// The version of the system that starts, awaits and stops this node at the moment.

@@ -94,7 +94,6 @@ public final class PlanJson {
                     .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
                     .defaultSetterInfo(
                             JsonSetter.Value.forContentNulls(Nulls.FAIL).withValueNulls(Nulls.FAIL))
-                    .addMixIn(RunSpec.class, SpecFields.class)
                     .addMixIn(Strike.class, StrikeFields.class)
                     .addMixIn(Trigger.class, TriggerFields.class)
                     .addMixIn(Arrival.class, ArrivalFields.class)
@@ -114,7 +113,7 @@ public final class PlanJson {
             DiskKind disk,
             @JsonSetter(nulls = Nulls.SET) @JsonInclude(JsonInclude.Include.NON_NULL)
                     @Nullable Timing timing,
-            RunSpec spec,
+            SpecJson spec,
             ObjectNode rules,
             JsonNode conditions,
             List<Delivery> deliveries,
@@ -126,16 +125,6 @@ public final class PlanJson {
             @JsonSetter(nulls = Nulls.SET) @JsonInclude(JsonInclude.Include.NON_NULL)
                     GeneratedDemands.@Nullable Generator generatedDemands,
             List<Operation> finalReads) {}
-
-    /// Allows null for this component only.
-    interface SpecFields {
-        @JsonSetter(nulls = Nulls.SET)
-        @Nullable String bug();
-
-        @JsonSetter(nulls = Nulls.SET)
-        @JsonInclude(JsonInclude.Include.NON_NULL)
-        @Nullable OldVersion upgradeFrom();
-    }
 
     /// Allows null for this component only.
     interface StrikeFields {
@@ -357,7 +346,7 @@ public final class PlanJson {
                         VERSION,
                         scenario.disk(),
                         scenario.timing(),
-                        scenario.spec(),
+                        SpecJson.of(scenario.spec()),
                         RulesJson.write(scenario.rules()),
                         ConditionsJson.tree(scenario.conditions()),
                         scenario.deliveries(),
@@ -370,7 +359,6 @@ public final class PlanJson {
                         plan.finalReads());
         ObjectNode tree = JSON.valueToTree(file);
         PlanText.embedArrivals(tree, plan.arrivals());
-        tree.set("spec", OptionsJson.written(scenario.spec()));
         if (!scenario.spec().cluster().hasDiskKinds()) {
             tree.remove("disk");
         }
@@ -398,18 +386,19 @@ public final class PlanJson {
         try {
             Optional<List<Arrival>> arrivals = PlanText.takeArrivals(json);
             PlanFile it = JSON.treeToValue(completed(json), PlanFile.class);
-            Tuning tuning = SimulatedSystems.tuning(it.spec.system());
+            RunSpec spec = it.spec.toSpec();
+            Tuning tuning = SimulatedSystems.tuning(spec.system());
             Conditions conditions = ConditionsJson.read(it.conditions, tuning.getClass());
             RunPlan plan =
                     new RunPlan(
                             arrivals.orElse(it.arrivals),
                             it.strikes,
-                            demands(it),
+                            demands(it, spec.workload()),
                             it.finalReads,
                             it.episodes,
                             new FaultRequests(it.requestedFaults, /* mayAddStrikes= */ false));
             return new Scenario(
-                    it.spec,
+                    spec,
                     conditions,
                     it.deliveries,
                     plan,
@@ -430,7 +419,7 @@ public final class PlanJson {
         }
     }
 
-    private static List<Operation> demands(PlanFile file) {
+    private static List<Operation> demands(PlanFile file, Workload workload) {
         if (file.generatedDemands == null) {
             return file.demands;
         }
@@ -438,7 +427,7 @@ public final class PlanJson {
             throw new IllegalArgumentException(
                     "a plan has either demands or generatedDemands, not both");
         }
-        return file.generatedDemands.generate(file.spec.workload());
+        return file.generatedDemands.generate(workload);
     }
 
     /// Adds what a plan leaves out: empty lists, and the fields that have their default value.
@@ -461,9 +450,7 @@ public final class PlanJson {
         plan.putIfAbsent("generatedDemands", NullNode.instance);
         plan.putIfAbsent("rules", JSON.createObjectNode());
         if (plan.path("spec") instanceof ObjectNode spec) {
-            OptionsJson.complete(spec);
-            spec.putIfAbsent("upgradeFrom", NullNode.instance);
-            complete(List.of(spec.path("upgradeFrom")), "refusedPaths", JSON.createArrayNode());
+            SpecJson.complete(spec);
         }
         if (plan.path("conditions") instanceof ObjectNode conditions) {
             conditions.putIfAbsent("stragglers", DoubleNode.valueOf(0));

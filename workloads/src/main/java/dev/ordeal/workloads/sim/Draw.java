@@ -7,11 +7,13 @@ import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystem;
 import dev.ordeal.nemesis.simulated.Tuning;
 import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.LoadVariant;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
@@ -68,20 +70,16 @@ public record Draw(
         Duration timeout = Duration.ofMillis(200L + random.nextInt(1_500));
         RunSpec spec =
                 new RunSpec(
-                        workload,
-                        system.name(),
+                        new SystemSpec(system.name(), ClusterKind.SIM, nodes).planting(bug),
+                        new LoadSpec(
+                                workload,
+                                length,
+                                clients,
+                                rate,
+                                load.keyCount() == 0 ? keys : load.keyCount(),
+                                timeout),
                         faults,
-                        length,
-                        seed,
-                        nodes,
-                        clients,
-                        rate,
-                        load.keyCount() == 0 ? keys : load.keyCount(),
-                        timeout,
-                        ClusterKind.SIM,
-                        bug,
-                        true,
-                        false);
+                        seed);
         OperationMix[] mixes = OperationMix.values();
         OperationMix mix = mixes[random.nextInt(mixes.length)];
         FaultPace usual = faultMix.pace(random);

@@ -74,19 +74,9 @@ public final class TestSpec {
     public RunSpec spec() {
         Duration timeout = Duration.ofSeconds(RunDefaults.TIMEOUT_SECONDS);
         return new RunSpec(
-                workload,
-                system,
+                new SystemSpec(system, cluster, nodes).withOptions(options),
+                new LoadSpec(workload, time, clients, rate, keys, timeout),
                 Faults.parse(faults),
-                time,
-                seed,
-                nodes,
-                clients,
-                rate,
-                keys,
-                timeout,
-                cluster,
-                /* bug= */ null,
-                options,
-                /* stopOnViolation= */ false);
+                seed);
     }
 }

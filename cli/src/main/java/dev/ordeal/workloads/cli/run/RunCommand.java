@@ -29,12 +29,14 @@ import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.Goals;
+import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.plan.SpareClients;
+import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.Program;
@@ -491,19 +493,15 @@ public final class RunCommand extends OrdealCommand {
                     possible(kind, systemName, Faults.parse(faults, fault -> true, services));
             RunSpec calm =
                     new RunSpec(
-                            chosenWorkload,
-                            systemName,
+                            new SystemSpec(
+                                            systemName,
+                                            kind,
+                                            nodes == null ? running.usualNodes() : nodes)
+                                    .planting(bug)
+                                    .withOptions(options),
+                            new LoadSpec(chosenWorkload, time, clients, rate, keys, timeout),
                             List.of(),
-                            time,
                             chosenSeed,
-                            nodes == null ? running.usualNodes() : nodes,
-                            clients,
-                            rate,
-                            keys,
-                            timeout,
-                            kind,
-                            bug,
-                            options,
                             stopOnViolation);
             return upgrade.apply(
                     calm,

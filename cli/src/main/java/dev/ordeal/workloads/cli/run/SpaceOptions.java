@@ -9,10 +9,12 @@ import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.Clusters;
 import dev.ordeal.workloads.cli.terminal.SystemOptions;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.search.Tolerance;
 import dev.ordeal.workloads.search.guided.Space;
 import dev.ordeal.workloads.session.LiveClusters;
@@ -144,20 +146,29 @@ final class SpaceOptions {
         return WrongArgument.ifRefused(() -> {
             RunSpec calm =
                     new RunSpec(
-                            Choices.workload(workload(workload)),
-                            name,
+                            new SystemSpec(
+                                            name,
+                                            kind,
+                                            given(
+                                                    nodes,
+                                                    tested.usualNodes(),
+                                                    Space.Part.NODES,
+                                                    fixed))
+                                    .planting(bug)
+                                    .withOptions(systemOptions.chosen(tested)),
+                            new LoadSpec(
+                                    Choices.workload(workload(workload)),
+                                    given(time, Duration.ofSeconds(1), Space.Part.TIME, fixed),
+                                    given(clients, Services.MOST_NODES, Space.Part.CLIENTS, fixed),
+                                    given(rate, 1.0, Space.Part.RATE, fixed),
+                                    given(keys, 1, Space.Part.KEYS, fixed),
+                                    given(
+                                            timeout,
+                                            Duration.ofSeconds(1),
+                                            Space.Part.TIMEOUT,
+                                            fixed)),
                             List.of(),
-                            given(time, Duration.ofSeconds(1), Space.Part.TIME, fixed),
-                            seed,
-                            given(nodes, tested.usualNodes(), Space.Part.NODES, fixed),
-                            given(clients, Services.MOST_NODES, Space.Part.CLIENTS, fixed),
-                            given(rate, 1.0, Space.Part.RATE, fixed),
-                            given(keys, 1, Space.Part.KEYS, fixed),
-                            given(timeout, Duration.ofSeconds(1), Space.Part.TIMEOUT, fixed),
-                            kind,
-                            bug,
-                            systemOptions.chosen(tested),
-                            false);
+                            seed);
             RunSpec base =
                     upgrade.apply(
                             calm,

@@ -12,11 +12,13 @@ import dev.ordeal.workloads.cli.terminal.ResultsOption;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.TrialRun;
+import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.run.Trial;
 import dev.ordeal.workloads.session.SystemSecrets;
 import dev.ordeal.workloads.sim.Simulation;
@@ -24,7 +26,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -147,19 +148,15 @@ public final class TryCommand extends OrdealCommand {
                         .flatMap(operation -> operation.values().values().stream())
                         .anyMatch(OwnLoad.Drawn.OtherKey.class::isInstance);
         return new RunSpec(
-                Choices.workload(name),
-                system,
+                new SystemSpec(system, kind, nodes),
+                new LoadSpec(
+                        Choices.workload(name),
+                        PLANNED_TIME,
+                        nodes,
+                        RunDefaults.RATE,
+                        needsOtherKey ? 2 : 1,
+                        timeout),
                 List.of(),
-                PLANNED_TIME,
-                /* seed= */ 1,
-                nodes,
-                /* clients= */ nodes,
-                RunDefaults.RATE,
-                needsOtherKey ? 2 : 1,
-                timeout,
-                kind,
-                null,
-                Map.of(),
-                false);
+                /* seed= */ 1);
     }
 }

@@ -4,8 +4,10 @@ import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.FreshKeys;
+import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.DescribedWorkload;
 import dev.ordeal.workloads.workload.Workload;
@@ -44,20 +46,19 @@ final class Lists {
     static Scenario plan(Path directory, List<Episode> episodes) {
         RunSpec spec =
                 new RunSpec(
-                        new DescribedWorkload(OwnLoad.OPERATIONS, null, 1),
-                        directory.resolve("ordeal.yaml").toString(),
+                        new SystemSpec(
+                                directory.resolve("ordeal.yaml").toString(),
+                                RunSpec.ClusterKind.VIRTUAL,
+                                3),
+                        new LoadSpec(
+                                new DescribedWorkload(OwnLoad.OPERATIONS, null, 1),
+                                Duration.ofSeconds(1),
+                                2,
+                                1,
+                                1,
+                                Duration.ofSeconds(10)),
                         List.of(),
-                        Duration.ofSeconds(1),
-                        1,
-                        3,
-                        2,
-                        1,
-                        1,
-                        Duration.ofSeconds(10),
-                        RunSpec.ClusterKind.VIRTUAL,
-                        null,
-                        true,
-                        false);
+                        /* seed= */ 1);
         return Scenario.of(spec, Simulation.calm(spec))
                 .withTiming(Timing.CALM.forApplication(0))
                 .withEpisodes(onFreshKeys(spec.workload(), episodes));

@@ -6,10 +6,12 @@ import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.cli.Main;
+import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.sim.Draw;
 import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.Workload;
@@ -129,20 +131,13 @@ final class ShrinkCommandTest {
         Duration second = Duration.ofSeconds(1);
         RunSpec spec =
                 new RunSpec(
-                        workload,
-                        "src/test/resources/released/a182eaa1/yaml/running.yaml",
+                        new SystemSpec(
+                                "src/test/resources/released/a182eaa1/yaml/running.yaml",
+                                ClusterKind.ATTACH,
+                                3),
+                        new LoadSpec(workload, second, 3, 10, 2, second),
                         List.of(),
-                        second,
-                        1,
-                        3,
-                        3,
-                        10,
-                        2,
-                        second,
-                        ClusterKind.ATTACH,
-                        null,
-                        true,
-                        false);
+                        /* seed= */ 1);
         Scenario scenario = Scenario.of(spec, Conditions.calm(Simulation.tuning(spec)));
         Path plan = Files.writeString(results.resolve("plan.json"), PlanJson.write(scenario));
         assertThat(ordeal("shrink", plan.toString())).isEqualTo(254);

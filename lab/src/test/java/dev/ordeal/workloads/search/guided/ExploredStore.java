@@ -1,7 +1,9 @@
 package dev.ordeal.workloads.search.guided;
 
 import dev.ordeal.results.page.HtmlPage;
+import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.workload.Register;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,19 +29,10 @@ public final class ExploredStore {
 
     public static RunSpec spec(String system, int nodes) {
         return new RunSpec(
-                new Register(),
-                system,
+                new SystemSpec(system, RunSpec.ClusterKind.VIRTUAL, nodes),
+                new LoadSpec(
+                        new Register(), Duration.ofSeconds(1), 10, 40, 2, Duration.ofSeconds(1)),
                 List.of(),
-                Duration.ofSeconds(1),
-                1,
-                nodes,
-                10,
-                40,
-                2,
-                Duration.ofSeconds(1),
-                RunSpec.ClusterKind.VIRTUAL,
-                null,
-                true,
-                false);
+                /* seed= */ 1);
     }
 }

@@ -9,10 +9,12 @@ import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.SystemOption;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.LoadVariant;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.application.Calibration;
 import dev.ordeal.workloads.search.coverage.Candidate;
@@ -237,26 +239,24 @@ final class Swarm {
 
     private RunSpec spec(Size size, long seed, Map<String, String> options) {
         return new RunSpec(
-                base.workload(),
-                base.system(),
+                new SystemSpec(base.system(), base.cluster(), size.nodes)
+                        .planting(base.bug())
+                        .withOptions(options),
+                new LoadSpec(
+                        base.workload(),
+                        space.either(
+                                Space.Part.TIME,
+                                base.time(),
+                                Duration.ofMillis(size.timeNanos / Window.MILLI)),
+                        space.either(Space.Part.CLIENTS, base.clients(), size.clients),
+                        space.either(Space.Part.RATE, base.rate(), (double) size.rate),
+                        space.either(Space.Part.KEYS, base.keys(), size.keys),
+                        space.either(
+                                Space.Part.TIMEOUT,
+                                base.timeout(),
+                                Duration.ofMillis(size.timeoutNanos / Window.MILLI))),
                 List.of(),
-                space.either(
-                        Space.Part.TIME,
-                        base.time(),
-                        Duration.ofMillis(size.timeNanos / Window.MILLI)),
-                seed,
-                size.nodes,
-                space.either(Space.Part.CLIENTS, base.clients(), size.clients),
-                space.either(Space.Part.RATE, base.rate(), (double) size.rate),
-                space.either(Space.Part.KEYS, base.keys(), size.keys),
-                space.either(
-                        Space.Part.TIMEOUT,
-                        base.timeout(),
-                        Duration.ofMillis(size.timeoutNanos / Window.MILLI)),
-                base.cluster(),
-                base.bug(),
-                options,
-                false);
+                seed);
     }
 
     private Scenario scenario(RunSpec spec, OperationMix mix, Timing timing) {
