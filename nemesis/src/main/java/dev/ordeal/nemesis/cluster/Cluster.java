@@ -51,6 +51,12 @@ public interface Cluster extends AutoCloseable {
         return true;
     }
 
+    /// Builds or pulls the images of the nodes, which may take minutes. Calling it before [#start] is optional.
+    @Internal
+    default CompletableFuture<Void> prepareImages() {
+        return CompletableFuture.completedFuture(null);
+    }
+
     /// Creates the nodes and waits until each one is ready; a leader is not necessary yet. Called once.
     CompletableFuture<Void> start();
 

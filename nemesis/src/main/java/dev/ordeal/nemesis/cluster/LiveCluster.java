@@ -157,6 +157,14 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
+    public CompletableFuture<Void> prepareImages() {
+        if (!host.hasContainers()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return workers.change(host::prepareImages);
+    }
+
+    @Override
     public CompletableFuture<Void> start() {
         List<NodeId> all = nodes();
         List<NodeId> first = all.stream().filter(node -> !spec.isAbsent(node)).toList();

@@ -26,7 +26,10 @@ public interface NodeHost extends Shells, AutoCloseable {
         DEAD
     }
 
-    /// Called once, before anything else.
+    /// Builds or pulls the images of the nodes, if they are [containers][#hasContainers]. It may be called before [#prepare()].
+    default void prepareImages() {}
+
+    /// Called once, before any node is prepared.
     default void prepare() {}
 
     /// Prepares a node, without starting it. A node that was there before gets its old data.

@@ -143,7 +143,7 @@ final class DockerHost extends PublishedHost<String> {
     }
 
     @Override
-    public void prepare() {
+    public void prepareImages() {
         // Before the engine is asked for anything, which may take a minute.
         if (!(spec.system() instanceof ContainerImage)) {
             throw new ClusterException(
@@ -153,7 +153,19 @@ final class DockerHost extends PublishedHost<String> {
                 GuardedClient.of(lengthy("connect", () -> launcher.connect(spec.notes())), calls);
         engine = docker;
         try {
-            prepareSite(docker);
+            spec.systems().forEach(version -> images.put(version, buildOrPull(version, docker)));
+        } catch (DockerException e) {
+            throw failEngine("provide the nodes' image", e);
+        }
+    }
+
+    @Override
+    public void prepare() {
+        if (images.isEmpty()) {
+            prepareImages();
+        }
+        try {
+            prepareSite(Objects.requireNonNull(engine));
         } catch (DockerException e) {
             throw failEngine("prepare the run", e);
         }
@@ -203,7 +215,6 @@ final class DockerHost extends PublishedHost<String> {
             String runs = left == 1 ? "run" : "runs";
             spec.notes().accept("removed the containers of " + left + " earlier, killed " + runs);
         }
-        spec.systems().forEach(version -> images.put(version, buildOrPull(version, docker)));
         watchdog =
                 Watchdog.start(
                         LabelledResources.class,
@@ -833,7 +844,9 @@ final class DockerHost extends PublishedHost<String> {
     public void close() {
         closed = true;
         DockerClient docker = engine;
-        boolean isClean = docker == null || (calls.isUsable() && removeAll(docker));
+        // The watchdog starts before anything is created.
+        boolean isClean =
+                docker == null || watchdog == null || (calls.isUsable() && removeAll(docker));
         started.clear();
         mounted.clear();
         engine = null;

@@ -95,7 +95,7 @@ record RealExecutor(Cancellation cancellation) implements Executor {
                         disk.start();
                         SuspensionWatch suspensions = new SuspensionWatch(onLoop);
                         try (suspensions) {
-                            startAndRun(session, runner, loop, originNanos);
+                            startAndRun(session, runner, loop);
                         }
                     });
         }
@@ -111,10 +111,12 @@ record RealExecutor(Cancellation cancellation) implements Executor {
         }
     }
 
-    private void startAndRun(Session session, Runner runner, EventLoop loop, long originNanos) {
+    private void startAndRun(Session session, Runner runner, EventLoop loop) {
         Cancellation.Registration interrupt =
                 cancellation.onCancel(() -> loop.after(0, runner::interrupt));
         try (interrupt) {
+            long originNanos = loop.runUntil(runner.prepareImages());
+            session.writeFacts(originNanos);
             loop.runUntil(runner.start());
             runner.noteOnOldData().ifPresent(session::note);
             if (session.options().setup().choosesRate()

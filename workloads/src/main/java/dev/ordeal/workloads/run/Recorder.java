@@ -60,7 +60,7 @@ final class Recorder {
     private final Set<Integer> hinderingStrikes = new HashSet<>();
     private final HistoryLog history;
     private final Scheduler scheduler;
-    private final long originNanos;
+    private long originNanos;
     private @Nullable ViolationWatch watch;
     private @Nullable DraftHistory draft;
     private @Nullable EventList kept;
@@ -97,6 +97,14 @@ final class Recorder {
         this.history = history;
         this.scheduler = scheduler;
         this.originNanos = originNanos;
+    }
+
+    /// Makes this moment time 0 of the history, unless that has an event already. Returns the scheduler's time at time 0.
+    long restartClock() {
+        if (lastNanos == Long.MIN_VALUE) {
+            originNanos = scheduler.nanos();
+        }
+        return originNanos;
     }
 
     /// @param other null: none from now on

@@ -55,6 +55,8 @@ public final class Runner {
     private final Timetable timetable;
     private final Load load;
 
+    private CompletableFuture<Void> images = completedFuture(null);
+
     /// The violation at which the load was ended; null: none.
     private NemesisEvent.@Nullable ViolationSeen violation;
 
@@ -91,9 +93,19 @@ public final class Runner {
         }
     }
 
+    /// Builds the images of the nodes, and then restarts the clock of the history, because a build is no part of the run. Calling it
+    /// before [#start] is optional. Completes with the scheduler's time at time 0 of the history.
+    public CompletableFuture<Long> prepareImages() {
+        images = cluster.prepareImages();
+        return stop.orCutShort(images).thenApply(built -> recorder.restartClock());
+    }
+
     /// Runs the first phase. Completes when the cluster has answered a change and a read, and fails with a [RunException] if it does
     /// not.
     public CompletableFuture<Void> start() {
+        if (stop.isCutShort()) {
+            return completedFuture(null);
+        }
         listenToCluster();
         timetable.armForStart();
         clients.beginSessions(scenario.plan());
@@ -247,6 +259,11 @@ public final class Runner {
     /// The number of changes that clients have sent a second time, as the plan asked.
     public long sentRetries() {
         return clients.retries.sent;
+    }
+
+    /// Whether the run has not begun yet, because its images are being built or pulled.
+    public boolean isPreparingImages() {
+        return !images.isDone();
     }
 
     /// The current state of the run, for the progress line.

@@ -12,6 +12,7 @@ public final class LiveLine implements AutoCloseable {
     private final Runner runner;
     private final Supplier<Optional<String>> cause;
     private final ProgressLine line;
+    private final long beganNanos;
     private Cancellable next;
 
     /// @param cause what the start waits for, if not for the nodes
@@ -21,11 +22,17 @@ public final class LiveLine implements AutoCloseable {
         this.runner = runner;
         this.cause = cause;
         this.line = new ProgressLine(out);
+        this.beganNanos = time.nanos();
         this.next = scheduler.after(0, this::print);
     }
 
     private void print() {
-        line.print(runner.progress().inWords(cause.get()));
+        long seconds = (scheduler.nanos() - beganNanos) / 1_000_000_000;
+        line.print(
+                runner.isPreparingImages()
+                        ? "preparing the nodes' image"
+                                + (seconds == 0 ? "" : ", " + seconds + " s so far")
+                        : runner.progress().inWords(cause.get()));
         next = scheduler.after(line.intervalNanos(), this::print);
     }
 
