@@ -1,7 +1,6 @@
 # What our own service goes through every night (docs/nightly.md):
 #   ./ordeal nightly suites/nightly.yaml
-#   ./ordeal nightly suites/nightly.yaml --budget 5m    # the short version
-# It needs Docker.
+# It needs Docker. short.yaml is a night of five minutes.
 name: ordeal-raft
 budget: 3h
 fail_on: unlisted

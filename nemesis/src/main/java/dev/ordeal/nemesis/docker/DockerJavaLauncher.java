@@ -6,6 +6,7 @@ import com.github.dockerjava.core.DefaultDockerClientConfig;
 import com.github.dockerjava.core.DockerClientConfig;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ final class DockerJavaLauncher implements ContainerLauncher {
     private static final Logger LOG = LoggerFactory.getLogger(DockerJavaLauncher.class);
 
     /// On a machine with much other work the first answer may take longer than ten seconds.
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration PATIENCE = Deadline.LIMIT.dividedBy(2);
 
     private static final String SYSTEM_SOCKET = "/var/run/docker.sock";
 
@@ -33,6 +34,10 @@ final class DockerJavaLauncher implements ContainerLauncher {
 
     @Override
     public DockerClient connect(Consumer<String> notes) {
+        return connect(notes, PATIENCE);
+    }
+
+    DockerClient connect(Consumer<String> notes, Duration patience) {
         String address = "DOCKER_HOST";
         try {
             DockerClientConfig config = config();
@@ -43,7 +48,7 @@ final class DockerJavaLauncher implements ContainerLauncher {
             }
             DockerClient docker = LabelledResources.client(config);
             engine = docker;
-            String version = version(docker, PATIENCE);
+            String version = version(docker, patience);
             notes.accept("Docker engine %s at %s".formatted(version, address));
             return docker;
         } catch (ClusterException e) {

@@ -15,12 +15,15 @@ import java.util.stream.Stream;
 
 /// One run of a search.
 public record Try(Scenario plan, Outcome outcome) {
-    /// Runs a plan, and runs it once more if it fails, since the cause may be ours or the machine's.
+    /// Runs a plan, and runs it once more if it fails or an incident keeps it from a verdict, since the cause may be ours or the machine's.
     ///
     /// @throws IllegalStateException if the simulator fails, which is a bug in Ordeal or in the simulated system
     public static Try of(Scenario plan, Executor executor) {
         Try first = once(plan, executor);
-        if (first.result() != ExitCode.FAILED || first.outcome.wasCutBy(Outcome.Cause.UNANSWERED)) {
+        boolean hasFailed =
+                first.result() == ExitCode.FAILED
+                        && !first.outcome.wasCutBy(Outcome.Cause.UNANSWERED);
+        if (!hasFailed && !first.wasDisturbed()) {
             return first;
         }
         Try second = once(plan, executor);
@@ -50,6 +53,13 @@ public record Try(Scenario plan, Outcome outcome) {
             case CANCELLED, OVER_LIMIT -> ExitCode.UNDECIDED;
             case NOT_STARTED, UNANSWERED, FAILED -> ExitCode.FAILED;
         };
+    }
+
+    /// Whether a failure of its environment has kept it from a verdict.
+    public boolean wasDisturbed() {
+        return result() == ExitCode.UNDECIDED
+                && !wasCancelled()
+                && !outcome.judgement().incidents().isEmpty();
     }
 
     /// Whether the search ended while this try was still running, and healthy.

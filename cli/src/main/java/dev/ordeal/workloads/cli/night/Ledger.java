@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -53,7 +54,7 @@ final class Ledger {
         this.results = results;
         this.finishedRuns = new HashMap<>(begun.done());
         this.ended = new LinkedHashSet<>(begun.ended());
-        this.warnings = new LinkedHashSet<>(begun.night().warnings());
+        this.warnings = new CopyOnWriteArraySet<>(begun.night().warnings());
         begun.night().campaigns().forEach(campaign -> counts.put(campaign.name(), campaign));
     }
 
@@ -95,6 +96,7 @@ final class Ledger {
         save(finalCounts);
     }
 
+    /// Any thread may call it.
     void warn(String warning) {
         warnings.add(Secrets.KNOWN.masked(warning));
     }

@@ -86,9 +86,21 @@ final class NightRun {
     }
 
     private Progress runCampaigns() throws IOException, InterruptedException {
+        try (NightEnvironment environment = new NightEnvironment(ledger, out)) {
+            return runCampaigns(environment.prepareImages(suite, stop), environment);
+        }
+    }
+
+    /// @param rest the suite with the budget that is left for its campaigns
+    private Progress runCampaigns(Suite rest, NightEnvironment environment)
+            throws IOException, InterruptedException {
         for (Campaign campaign : suite.campaigns()) {
             if (!ledger.hasEnded(campaign)) {
-                Night.Campaign counts = carryOut(campaign);
+                Night.Campaign counts =
+                        carryOut(
+                                campaign,
+                                Share.of(campaign, rest, ledger.secondsOfEnded()),
+                                environment);
                 ledger.end(counts);
                 if (stop.isCancelled()) {
                     return ledger.close();
@@ -100,7 +112,8 @@ final class NightRun {
         return ledger.progress();
     }
 
-    private Night.Campaign carryOut(Campaign campaign) throws IOException, InterruptedException {
+    private Night.Campaign carryOut(Campaign campaign, Share share, NightEnvironment environment)
+            throws IOException, InterruptedException {
         // A campaign of simulations repeats the smallest plan of a bug, and its seed only once that
         // plan is lost.
         List<Sightings> withSeeds =
@@ -111,20 +124,15 @@ final class NightRun {
                         .toList();
         List<String> lastSkipped = new Nights(results).lastSkipped(suite.name(), campaign.name());
         SeedOrder seeds = SeedOrder.of(withSeeds, Nights.firstSeed(night, shard), lastSkipped);
-        Turn turn =
-                new Turn(
-                        campaign,
-                        ledger,
-                        seeds,
-                        Share.of(campaign, suite, ledger.secondsOfEnded()),
-                        stop);
+        Turn turn = new Turn(campaign, ledger, seeds, share, stop);
         ledger.begin(turn.counts());
         List<String> ofEarlierTurns = violations.records();
         switch (campaign.kind()) {
             case SIM -> new SimulatedRuns(violations, triage).search(turn);
             case PLANS ->
                     new StoredPlans(violations, triage, results, out).search(turn, lastSkipped);
-            case RUN -> new RecordedRuns(turn, triage, violations, results, out).search();
+            case RUN ->
+                    new RecordedRuns(turn, triage, violations, environment, results, out).search();
             case EXPLORE ->
                     new ExploredRuns(violations, triage, results, night, shard, out).search(turn);
             case SCOREBOARD, BOARD -> boards.search(turn);

@@ -283,7 +283,10 @@ final class NightTriage {
                 tries.stream()
                         .filter(done -> violation.bug().isIn(done.outcome().judgement()))
                         .count();
-        long failed = tries.stream().filter(done -> done.result() == ExitCode.FAILED).count();
+        long failed =
+                tries.stream()
+                        .filter(done -> done.result() == ExitCode.FAILED || done.wasDisturbed())
+                        .count();
         return "violated in %s of %s".formatted(violated, Plural.of(tries.size(), "repetition"))
                 + (failed == 0 ? "" : ", of which %s failed".formatted(failed))
                 + (violated + failed == tries.size()

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.night;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.record.RunDirectory;
@@ -11,6 +12,7 @@ import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.cli.results.FaultTotals;
 import dev.ordeal.workloads.cli.run.RunCommand;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.execute.DockerEngine;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.execute.SessionOptions;
@@ -45,12 +47,16 @@ final class RecordedRuns {
     /// Assumed until the first run has shown the real overhead.
     private static final Duration USUAL_OVERHEAD = Duration.ofSeconds(25);
 
+    /// How often a seed is run while incidents keep it from a verdict.
+    private static final int MAX_ATTEMPTS = 4;
+
     private sealed interface Result {}
 
     private record Judged(Scenario plan, JudgedRun run, RunDirectory directory, String command)
             implements Result {}
 
-    private record Failed(Scenario plan, String why) implements Result {}
+    /// @param isOfEnvironment whether the same run may succeed later
+    private record Failed(Scenario plan, String why, boolean isOfEnvironment) implements Result {}
 
     private record LeftOut() implements Result {}
 
@@ -64,6 +70,7 @@ final class RecordedRuns {
     private final NightTriage triage;
     private final Violations violations;
     private final Repetitions repetitions;
+    private final NightEnvironment environment;
     private final Path results;
     private final PrintWriter out;
     private final List<List<String>> combinations;
@@ -74,7 +81,13 @@ final class RecordedRuns {
     private Duration overhead = USUAL_OVERHEAD;
 
     RecordedRuns(
-            Turn turn, NightTriage triage, Violations violations, Path results, PrintWriter out) {
+            Turn turn,
+            NightTriage triage,
+            Violations violations,
+            NightEnvironment environment,
+            Path results,
+            PrintWriter out) {
+        this.environment = environment;
         this.turn = turn;
         this.triage = triage;
         this.violations = violations;
@@ -173,7 +186,50 @@ final class RecordedRuns {
         return failuresInARow.getOrDefault(combination, 0) >= Search.MAX_FAILURES;
     }
 
+    /// Runs a plan, and repeats it if an incident has kept it from a verdict.
     private Result run(Scenario plan, Executor executor) {
+        for (int attempt = 1; ; attempt++) {
+            Result result = runOnce(plan, executor);
+            if (!wasDisturbed(result) || attempt == MAX_ATTEMPTS) {
+                return result;
+            }
+            long seed = plan.spec().seed();
+            if (!awaitEngine(plan)) {
+                if (!turn.isStopped()) {
+                    turn.doubt(
+                            "the Docker engine did not answer in time, so seed %s was not repeated"
+                                    .formatted(seed));
+                }
+                return result;
+            }
+            if (!fits(plan)) {
+                turn.warn("no time was left to repeat seed %s after its incident", seed);
+                return turn.finishedRuns() < minRuns() ? result : new OutOfTime();
+            }
+            turn.warn("seed %s was repeated after an incident", seed);
+        }
+    }
+
+    private static boolean wasDisturbed(Result result) {
+        return switch (result) {
+            case Judged judged ->
+                    judged.run.judgement().verdict() instanceof Verdict.Undecided
+                            && !judged.run.judgement().incidents().isEmpty();
+            case Failed failed -> failed.isOfEnvironment;
+            default -> false;
+        };
+    }
+
+    private boolean awaitEngine(Scenario plan) {
+        try {
+            return environment.awaitEngine(plan.spec(), () -> !turn.isStopped() && fits(plan));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private Result runOnce(Scenario plan, Executor executor) {
         long seed = plan.spec().seed();
         if (isBroken(combination(seed))) {
             return new LeftOut();
@@ -189,10 +245,20 @@ final class RecordedRuns {
             }
             return isRealTime ? repeatIfOverloaded(judged, executor) : judged;
         } catch (IOException | InterruptedException | RuntimeException e) {
-            return turn.deadline().isCancelled()
-                    ? new Cut(seed)
-                    : new Failed(plan, Failure.inOneLine(e));
+            return turn.deadline().isCancelled() ? new Cut(seed) : explainFailure(plan, e);
         }
+    }
+
+    private Failed explainFailure(Scenario plan, Exception failure) {
+        String why = Failure.inOneLine(failure);
+        boolean isOfEnvironment =
+                Failure.unwrapped(failure) instanceof ClusterException.EnvironmentFailed
+                        || DockerEngine.isAway(plan.spec());
+        if (isOfEnvironment) {
+            environment.noteIncident(
+                    "%s, seed %s: %s".formatted(turn.campaign().name(), plan.spec().seed(), why));
+        }
+        return new Failed(plan, why, isOfEnvironment);
     }
 
     /// Builds the old version of an upgrade.
@@ -221,7 +287,19 @@ final class RecordedRuns {
         if (judged.exitCode() == 0) {
             session.directory().deleteNodeData();
         }
-        if (plan.spec().cluster().isRealTime()) {
+        environment.noteVerdict(plan.spec());
+        List<String> incidents = judged.judgement().incidents();
+        if (!incidents.isEmpty()) {
+            String name = session.directory().path().getFileName().toString();
+            turn.tested().addFinding(name);
+            environment.noteIncident(
+                    "%s, seed %s: %s (see the run %s)"
+                            .formatted(
+                                    turn.campaign().name(),
+                                    plan.spec().seed(),
+                                    String.join("; ", incidents),
+                                    name));
+        } else if (plan.spec().cluster().isRealTime()) {
             Duration extra =
                     Duration.ofNanos(System.nanoTime() - beganNanos).minus(plan.spec().time());
             overhead = extra.isNegative() ? Duration.ZERO : extra;
@@ -243,6 +321,7 @@ final class RecordedRuns {
         RunSpec spec = judged.plan.spec();
         Optional<Long> rate =
                 judged.run.judgement().verdict() instanceof Verdict.Undecided
+                                && !wasDisturbed(judged)
                         ? rates.lower(
                                 combination(spec.seed()),
                                 spec.rate(),

@@ -57,7 +57,7 @@ final class TestedLog {
         }
     }
 
-    /// A shrunk run, whose figures would distort the trends.
+    /// A shrunk run, or one with an incident, whose figures would distort the trends.
     void addFinding(String name) {
         records.add(name);
     }

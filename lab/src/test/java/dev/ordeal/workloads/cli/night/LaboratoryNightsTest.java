@@ -153,6 +153,7 @@ final class LaboratoryNightsTest {
     void theSuitesOfTheRepositoryAndOfTheDocumentAreValid() throws IOException {
         Path home = Path.of(System.getProperty("ordeal.home", ".."));
         assertThat(Suite.read(home.resolve("suites/nightly.yaml")).campaigns()).isNotEmpty();
+        assertThat(Suite.read(home.resolve("suites/short.yaml")).campaigns()).isNotEmpty();
         assertThat(Suite.read(home.resolve("suites/boards.yaml")).campaigns()).isNotEmpty();
         assertThat(firstSuiteOf(home.resolve("docs/nightly.md")).campaigns()).hasSize(2);
         assertThat(firstSuiteOf(home.resolve("docs/reference/suites.md")).campaigns())
