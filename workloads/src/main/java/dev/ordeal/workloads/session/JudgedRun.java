@@ -352,17 +352,17 @@ public record JudgedRun(
         out.flush();
     }
 
-    /// The verdict with its sentence, below a report that has the rows.
+    /// The verdict with its sentence, below a report that has the rows. Its secrets are masked.
     public String lastLine() {
         Summary summary = Summary.of(judgement);
         String sentence = Summary.withoutRows(summary.sentence(), judgement);
-        return summary.verdict().toUpperCase(Locale.ROOT)
-                + ": "
-                + sentence
-                + describeEnvironment()
+        String remarks =
+                describeEnvironment()
                         .filter(remark -> !sentence.contains(remark))
                         .map(remark -> "; " + Printable.line(remark))
                         .collect(joining());
+        return Secrets.KNOWN.masked(
+                summary.verdict().toUpperCase(Locale.ROOT) + ": " + sentence + remarks);
     }
 
     /// The remarks for the last line: what may have kept the run from a verdict, and what has slowed it down.

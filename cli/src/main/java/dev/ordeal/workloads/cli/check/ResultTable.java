@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.cli.check;
 
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.workloads.campaign.ShardFile;
 import dev.ordeal.workloads.cli.terminal.Table;
 import dev.ordeal.workloads.session.ExitCode;
@@ -44,7 +45,12 @@ public final class ResultTable {
         });
         for (Row row : rows) {
             if (row.code() == ExitCode.VIOLATED || row.code() == ExitCode.UNDECIDED) {
-                String line = row.path() + ": " + row.verdict() + ": " + cut(row.sentence());
+                String line =
+                        row.path()
+                                + ": "
+                                + row.verdict()
+                                + ": "
+                                + cut(Secrets.KNOWN.masked(row.sentence()));
                 out.println(Printable.line(line));
             }
         }

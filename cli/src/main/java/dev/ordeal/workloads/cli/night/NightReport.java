@@ -49,7 +49,7 @@ record NightReport(Night night, Signatures signatures, Path folder) {
             night.groups().stream()
                     .filter(group -> group.getFirst().failsJob())
                     .limit(MAX_ANNOTATIONS)
-                    .forEach(group -> out.println(annotation(group)));
+                    .forEach(group -> out.println(Secrets.KNOWN.masked(annotation(group))));
         }
         out.println();
         night.groups().forEach(group -> print(group, out));
@@ -81,7 +81,7 @@ record NightReport(Night night, Signatures signatures, Path folder) {
                                 ? Stream.of(details.sentence())
                                 : run.story().stream(),
                         Stream.of(run.repeats(), run.command()).filter(line -> !line.isEmpty()))
-                .forEach(line -> out.println("  " + line));
+                .forEach(line -> out.println("  " + Secrets.KNOWN.masked(line)));
     }
 
     private static String annotation(List<Seen> group) {

@@ -295,7 +295,7 @@ final class Violations {
             String command,
             List<Long> seeds) {
         if (!known.contains(signature.id())) {
-            out.printf("new: %s: %s%n", signature.check(), sentence);
+            out.printf("new: %s: %s%n", signature.check(), Secrets.KNOWN.masked(sentence));
         }
         Sightings seen = once(campaign, signature, sentence, command, seeds);
         interrupted.removeIf(bug ->

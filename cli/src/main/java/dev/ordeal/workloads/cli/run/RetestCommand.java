@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.cli.run;
 
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.workloads.cli.terminal.Interrupt;
 import dev.ordeal.workloads.cli.terminal.JobSummary;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
@@ -83,7 +84,7 @@ public final class RetestCommand extends OrdealCommand {
                 if (result.syscalls() > 0) {
                     out().printf(Locale.ROOT, "system calls: %,d%n", result.syscalls());
                 }
-                out().println(result.sentence());
+                out().println(Secrets.KNOWN.masked(result.sentence()));
                 codes.add(result.exitCode());
                 summary.append(
                         "- %s: %s\n"

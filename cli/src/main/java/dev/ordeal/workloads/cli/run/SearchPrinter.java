@@ -4,6 +4,7 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.workloads.cli.terminal.ProgressLine;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.guided.Exploration;
@@ -88,7 +89,9 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
                         + finding.signature().id()
                         + ": "
                         + Printable.line(
-                                finding.signature().titleFor(finding.violation().sentence())));
+                                Secrets.KNOWN.masked(
+                                        finding.signature()
+                                                .titleFor(finding.violation().sentence()))));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.run;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.search.guided.Discovery;
 import dev.ordeal.workloads.search.guided.Reach;
@@ -127,7 +128,7 @@ final class SearchText {
     }
 
     static String verdict(SearchSummary summary) {
-        return summary.exitCode() + ": " + Printable.line(summary.sentence());
+        return summary.exitCode() + ": " + Secrets.KNOWN.masked(Printable.line(summary.sentence()));
     }
 
     static ObjectNode json(SearchSummary summary) {

@@ -4,6 +4,7 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.report.RunSummary;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.results.site.Run;
@@ -194,7 +195,9 @@ final class SeveralRuns implements Search.Listener<Run> {
         RunSummary summary = run.summary();
         Path record = directoryOf(run).path();
         Object place = host == null ? record : host + ":" + record.toAbsolutePath();
-        messages.printf("seed %s: %s: %s%n", summary.seed(), summary.verdict(), summary.sentence());
+        messages.printf(
+                "seed %s: %s: %s%n",
+                summary.seed(), summary.verdict(), Secrets.KNOWN.masked(summary.sentence()));
         if (host == null && SeveralResults.code(run) == ExitCode.VIOLATED) {
             List<String> notes = new RunDirectory(record).facts().reservations();
             notes.forEach(note -> messages.println("  note: " + Printable.line(note)));
