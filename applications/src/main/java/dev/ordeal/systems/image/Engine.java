@@ -1,6 +1,7 @@
 package dev.ordeal.systems.image;
 
 import dev.ordeal.nemesis.cluster.ResultsDirectories;
+import dev.ordeal.nemesis.docker.BuildKit;
 import dev.ordeal.systems.fetch.Commands;
 import java.io.File;
 import java.io.IOException;
@@ -140,8 +141,12 @@ record Engine(String program, ImageCache cache) {
                                     dockerfile.toString()));
             words.addAll(build.options());
             words.add(context.toString());
-            runUntilExit(words, "--tag=" + tag);
+            Optional<String> feature =
+                    program.equals("docker") ? BuildKit.findFeature(dockerfile) : Optional.empty();
+            buildUntilExit(words, feature.orElse(""), "--tag=" + tag);
             return id(tag);
+        } catch (BuildKit.Failed e) {
+            throw new IOException(build.dockerfile() + " cannot be built: " + e.getMessage(), e);
         } catch (Commands.Failed e) {
             // Not its command line, whose arguments may be secrets.
             throw new IOException(build.dockerfile() + " cannot be built: " + e.lastWords());
@@ -150,8 +155,10 @@ record Engine(String program, ImageCache cache) {
 
     /// Runs a build that ends with this process, also if a signal ends that.
     ///
+    /// @param buildKitFeature what needs BuildKit; empty if nothing does
     /// @param mark an argument by which the build's process is found
-    private void runUntilExit(List<String> words, String mark) throws IOException {
+    private void buildUntilExit(List<String> words, String buildKitFeature, String mark)
+            throws IOException {
         Thread hook =
                 new Thread(() ->
                         ProcessHandle.current()
@@ -161,7 +168,11 @@ record Engine(String program, ImageCache cache) {
                                 .forEach(ProcessHandle::destroy));
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            String unused = run(words);
+            if (buildKitFeature.isEmpty()) {
+                String unused = run(words);
+            } else {
+                BuildKit.build(buildKitFeature, words.subList(1, words.size()));
+            }
         } finally {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -173,6 +174,28 @@ record NodeImage(String name) {
     /// @param context the files to build from: `folder`, or a copy with more files
     private static Optional<String> build(
             DockerClient docker, Path context, Path folder, Optional<String> base, String name) {
+        Path dockerfile = context.resolve("Dockerfile");
+        Optional<String> feature =
+                ClusterException.attempt(
+                        "read " + dockerfile, () -> BuildKit.findFeature(dockerfile));
+        if (feature.isPresent()) {
+            List<String> arguments =
+                    new ArrayList<>(
+                            List.of(
+                                    "--tag=" + name,
+                                    "--label=" + OwnerLabels.IMAGE_FOLDER + "=" + folder));
+            base.ifPresent(image -> arguments.add("--build-arg=BASE_IMAGE=" + image));
+            arguments.add(context.toAbsolutePath().toString());
+            try {
+                BuildKit.build(feature.get(), arguments);
+            } catch (IOException e) {
+                return Optional.of(String.valueOf(e.getMessage()));
+            }
+            return inspect(docker, name).isPresent()
+                    ? Optional.empty()
+                    : Optional.of(
+                            "the command docker has built it for another engine: set DOCKER_HOST");
+        }
         BuildOutput output = new BuildOutput();
         try (BuildImageCmd build =
                 docker.buildImageCmd(context.toFile())
