@@ -12,6 +12,7 @@ import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.workloads.plan.Patience;
@@ -111,9 +112,9 @@ public final class Session {
         return options;
     }
 
-    /// Passes a sentence on to the user.
+    /// Passes a sentence on to the user. It may quote a log or a violation, so its secrets are masked.
     void note(String sentence) {
-        options.listeners().notes().accept(sentence);
+        options.listeners().notes().accept(Secrets.KNOWN.masked(sentence));
     }
 
     void showProgress(String line) {

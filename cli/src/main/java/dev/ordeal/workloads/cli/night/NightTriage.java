@@ -6,6 +6,7 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -261,7 +262,7 @@ final class NightTriage {
                         new Triage.Listener() {
                             @Override
                             public void note(String sentence) {
-                                out.println(Printable.line(sentence));
+                                out.println(Secrets.KNOWN.masked(Printable.line(sentence)));
                             }
                         });
     }

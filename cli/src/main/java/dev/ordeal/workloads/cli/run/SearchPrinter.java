@@ -68,7 +68,7 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
     @Override
     public void note(String sentence) {
         line.close();
-        messages.println(Printable.line(sentence));
+        messages.println(Secrets.KNOWN.masked(Printable.line(sentence)));
     }
 
     @Override
