@@ -16,6 +16,7 @@ import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.RunDefaults;
+import dev.ordeal.workloads.plan.RunFootprint;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -27,6 +28,7 @@ import dev.ordeal.workloads.regression.RegressionFile;
 import dev.ordeal.workloads.regression.Retest;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
+import dev.ordeal.workloads.session.RunLimit;
 import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.triage.Confirmed;
 import dev.ordeal.workloads.workload.OperationMix;
@@ -211,6 +213,13 @@ public final class SystemOrdeal {
                                 timeout),
                         Faults.parse(faults, system),
                         seed);
+        RunFootprint footprint =
+                new RunFootprint(spec, "", hasFixedKeys, /* hasLongValues= */ false);
+        RunLimit.of(folder)
+                .findRefusal(footprint, RunLimit.Origin.JUNIT)
+                .ifPresent(refusal -> {
+                    throw new IllegalArgumentException(refusal);
+                });
         return planned(spec, Conditions.calm(SimulatedSystems.tuning(name)));
     }
 

@@ -52,6 +52,15 @@ public record LoadVariant(Texts values, Texts keys, int keyCount, int retried) {
                 retried);
     }
 
+    /// Whether some seeds of this run draw long keys or values.
+    public static boolean mayDrawLongTexts(RunSpec spec) {
+        return spec.system().equals(RunSpec.DEFAULT_SYSTEM) && spec.workload().longestText() > 0;
+    }
+
+    public boolean hasLongTexts() {
+        return values == Texts.LONG || keys == Texts.LONG;
+    }
+
     /// Draws the repetitions of one operation: at once or late, at any node, up to three times.
     List<Retry> retries(RandomGenerator random, int nodes) {
         if (retried == 0 || random.nextInt(100) >= retried) {

@@ -48,7 +48,7 @@ public record Scenario(
         DiskKind disk,
         @Nullable Timing timing,
         RunRules rules) {
-    private static final int SHORT_RUN_SECONDS = 30;
+    static final int SHORT_RUN_SECONDS = 30;
 
     /// @throws IllegalArgumentException with a message of one line, if the plan does not fit the cluster
     public Scenario {

@@ -8,6 +8,7 @@ import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.CommandSource;
 import dev.ordeal.workloads.cli.terminal.Durations;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.regression.RegressionFile;
 import dev.ordeal.workloads.run.RunException;
 import dev.ordeal.workloads.session.LiveClusters;
@@ -89,7 +90,7 @@ record Campaign(
         }
     }
 
-    void requireValid(CommandLine ordeal) throws IOException {
+    void requireValid(CommandLine ordeal, Path results) throws IOException {
         if (kind != Kind.PLANS) {
             requireOptions(ordeal.getSubcommands().get(kind.command()));
         }
@@ -101,7 +102,10 @@ record Campaign(
                 }
                 case RUN -> {
                     for (List<String> arguments : combinations()) {
-                        LiveClusters.requireFaults(run(arguments).spec());
+                        RunCommand run = run(arguments);
+                        RunSpec spec = run.spec();
+                        LiveClusters.requireFaults(spec);
+                        run.requireRoom(spec, results, /* forAnySeed= */ true);
                     }
                 }
                 case EXPLORE -> combinations().forEach(arguments -> explore(arguments).space(1));

@@ -192,7 +192,7 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
         WrongArgument.when(!Files.isReadable(path), "there is no suite %s", path);
         Suite suite = WrongArgument.ifRefused(() -> Suite.read(path));
         for (Campaign campaign : suite.campaigns()) {
-            campaign.requireValid(commandLine().getParent());
+            campaign.requireValid(commandLine().getParent(), results.folder());
         }
         return shard.of(budget == null ? suite : suite.within(budget), Suite::partOf);
     }

@@ -30,8 +30,11 @@ import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.LoadSpec;
+import dev.ordeal.workloads.plan.LoadVariant;
 import dev.ordeal.workloads.plan.RunDefaults;
+import dev.ordeal.workloads.plan.RunFootprint;
 import dev.ordeal.workloads.plan.RunPlan;
+import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
@@ -40,6 +43,8 @@ import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.session.RunLimit;
+import dev.ordeal.workloads.session.RunLimit.Origin;
 import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
@@ -306,6 +311,7 @@ public final class RunCommand extends OrdealCommand {
                 keepGoing || shard.isGiven() || master.isGiven(),
                 "--keep-going, --shard and --master are for several runs: add --seeds 1..20");
         RunSpec spec = spec();
+        requireRoom(spec, record.results(), /* forAnySeed= */ false);
         if (!upgrade.prepare(spec, record, out())) {
             return ExitCode.VALID.number();
         }
@@ -320,6 +326,7 @@ public final class RunCommand extends OrdealCommand {
         if (elsewhere.isPresent()) {
             return elsewhere.get();
         }
+        requireRoom(first, record.results(), /* forAnySeed= */ true);
         if (!upgrade.prepare(first, record, out())) {
             return ExitCode.VALID.number();
         }
@@ -355,6 +362,23 @@ public final class RunCommand extends OrdealCommand {
         arguments.addAll(List.of("--seeds", Long.toString(number), "--json"));
         Class<?> ordeal = commandLine().getCommandSpec().root().userObject().getClass();
         return new WorkerRun(ordeal, Path.of("").toAbsolutePath().toString(), arguments);
+    }
+
+    /// Refuses a run that would exhaust the heap, or the disk with these results.
+    ///
+    /// @param forAnySeed whether it must also fit with the load of every other seed
+    public void requireRoom(RunSpec spec, Path results, boolean forAnySeed) {
+        boolean drawsLoad = !load.equals(PLAIN) && LoadVariant.mayDrawLongTexts(spec);
+        LoadVariant ofSeed = LoadVariant.drawn(spec.workload(), LoadVariant.random(spec.seed()));
+        boolean hasLongValues = drawsLoad && (forAnySeed || ofSeed.hasLongTexts());
+        String claim = record.rules.addTo(RunRules.DEFAULT, spec).judging().claim();
+        RunLimit.of(results)
+                .findRefusal(
+                        new RunFootprint(spec, claim, fixedKeys, hasLongValues),
+                        drawsLoad ? Origin.COMMAND_LINE_WITH_DRAWN_LOAD : Origin.COMMAND_LINE)
+                .ifPresent(refusal -> {
+                    throw new WrongArgument(refusal);
+                });
     }
 
     public Scenario scenario(RunSpec spec) {
