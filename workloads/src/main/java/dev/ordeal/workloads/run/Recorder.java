@@ -76,6 +76,9 @@ final class Recorder {
     private RunPhase phase = RunPhase.START;
     private long lastNanos = Long.MIN_VALUE;
 
+    /// The time of the last [annotation][#annotate]. An answer that is recorded after it must not get an earlier time.
+    private long lastAnnotationNanos = Long.MIN_VALUE;
+
     /// Creates the recorder for a run of this plan.
     static Recorder of(
             Scenario scenario, HistoryLog history, Scheduler scheduler, long originNanos) {
@@ -186,8 +189,8 @@ final class Recorder {
     /// the history is judged, so a seed gives the same run with and without such events.
     void annotate(LongFunction<NemesisEvent> annotation) {
         if (goal != null) {
-            NemesisEvent event =
-                    annotation.apply(Math.max(lastNanos, scheduler.nanos() - originNanos));
+            lastAnnotationNanos = Math.max(lastNanos, scheduler.nanos() - originNanos);
+            NemesisEvent event = annotation.apply(lastAnnotationNanos);
             write(it -> it.nemesis(event), Part.OTHER);
             outline(it -> it.nemesis(event));
         }
@@ -237,7 +240,8 @@ final class Recorder {
     }
 
     private long nextTime(long schedulerNanos) {
-        lastNanos = Math.max(lastNanos + 1, schedulerNanos - originNanos);
+        long earliestNanos = Math.max(lastNanos + 1, lastAnnotationNanos);
+        lastNanos = Math.max(earliestNanos, schedulerNanos - originNanos);
         return lastNanos;
     }
 
