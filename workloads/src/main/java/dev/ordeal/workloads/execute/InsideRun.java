@@ -16,12 +16,15 @@ import dev.ordeal.workloads.run.Progress;
 import dev.ordeal.workloads.run.Runner;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.LiveClusters;
+import dev.ordeal.workloads.session.PluginLoader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The program that carries out a run in virtual time. It is a process of the same simulation as its nodes, so that clients, faults and
 /// timers are in virtual time too. [SimulatedJvm] starts it.
@@ -47,7 +50,31 @@ final class InsideRun {
 
     private static final long PROGRESS_NANOS = 250_000_000L;
 
+    /// Runs the plan in [#FOLDER].
+    ///
+    /// @param arguments the plugins, if they need a class loader of their own
     public static void main(String[] arguments) throws IOException {
+        if (arguments.length == 0) {
+            runPlan();
+            return;
+        }
+        // In a simulation, ServiceLoader sees only the context class loader with which a thread
+        // started.
+        Thread main = new Thread(InsideRun::runPlanUnchecked, "main");
+        main.setContextClassLoader(
+                PluginLoader.isolate(Stream.of(arguments).map(Path::of).toList()));
+        main.start();
+    }
+
+    private static void runPlanUnchecked() {
+        try {
+            runPlan();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void runPlan() throws IOException {
         try {
             DescriptionFiles.pinSnapshot(FOLDER.resolve(DESCRIPTION));
             carryOut(PlanJson.read(Files.readString(FOLDER.resolve(PLAN))));

@@ -16,6 +16,7 @@ import dev.ordeal.virtual.agent.Debugger;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.RunException;
+import dev.ordeal.workloads.session.PluginLoader;
 import dev.ordeal.workloads.session.ProcessorTime;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -192,7 +193,9 @@ final class SimulatedJvm implements AutoCloseable {
         WorkFolder folder = WorkFolder.open();
         try {
             String main = SimulatedJvmMain.class.getName();
-            List<String> command = ChildJvm.command(options, ChildJvm.classPath(), main);
+            List<String> command =
+                    new ArrayList<>(ChildJvm.command(options, ChildJvm.classPath(), main));
+            PluginLoader.isolatedPlugins().forEach(plugin -> command.add(plugin.toString()));
             ProcessBuilder jvm =
                     new ProcessBuilder(Command.detached(command)).directory(folder.path().toFile());
             jvm.redirectError(folder.path().resolve(LOG).toFile());

@@ -17,9 +17,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
 
 /// The main program of a [SimulatedJvm]. It reads requests, a line for each run, until its standard input ends.
 final class SimulatedJvmMain {
@@ -51,6 +53,9 @@ final class SimulatedJvmMain {
                     "org.slf4j",
                     "org.snakeyaml");
 
+    /// Serves the requests of its parent.
+    ///
+    /// @param arguments the plugins, if they need [a class loader of their own][dev.ordeal.workloads.session.PluginLoader]
     public static void main(String[] arguments) throws InterruptedException, IOException {
         PrintStream answers = System.out;
         PrintStream log = System.err;
@@ -59,7 +64,10 @@ final class SimulatedJvmMain {
         }
         LinkedBlockingQueue<String> requests = new LinkedBlockingQueue<>();
         Thread.ofPlatform().daemon().name("requests").start(() -> read(requests));
-        KeptClasses classes = new KeptClasses(STATELESS);
+        List<Path> classPath = new ArrayList<>(ChildJvm.classPath());
+        classPath.removeAll(Stream.of(arguments).map(Path::of).toList());
+        // As after any run with plugins, the classes are loaded again.
+        KeptClasses classes = new KeptClasses(arguments.length == 0 ? STATELESS : List.of());
         while (true) {
             // The seed, the date, the kind of run, when a debugger is let in (-1: never), and the
             // file for the steps, if there is one.
@@ -96,7 +104,7 @@ final class SimulatedJvmMain {
             ordeal.shares(JSON);
             ordeal.reuse(classes);
             ordeal.makeObserver();
-            ordeal.main(ChildJvm.classPath(), InsideRun.class.getName());
+            ordeal.main(classPath, InsideRun.class.getName(), arguments);
             try {
                 simulation.run(LONGEST.toNanos());
             } catch (Uncontrolled e) {

@@ -5,13 +5,12 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.workloads.session.PluginLoader;
 import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.workload.Workload;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +29,6 @@ public final class PluginsOption {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    /// ServiceLoader uses the thread's context class loader, and new threads inherit it. It is never closed, because classes may be loaded later.
     @Option(
             names = "--plugins",
             paramLabel = "PATH",
@@ -40,23 +38,16 @@ public final class PluginsOption {
         if (paths == null) {
             return;
         }
-        List<URL> places = new ArrayList<>();
+        List<Path> places = new ArrayList<>();
         for (String place : paths.split(File.pathSeparator, -1)) {
             Path path = Path.of(place);
             require(
                     Files.exists(path),
                     "there is no " + path + " for --plugins: name a jar, or a directory of jars");
-            places.add(path.toUri().toURL());
-            for (Path jar : jarsIn(path)) {
-                places.add(jar.toUri().toURL());
-            }
+            places.add(path);
+            places.addAll(jarsIn(path));
         }
-        Thread thread = Thread.currentThread();
-        thread.setContextClassLoader(
-                new URLClassLoader(
-                        RunOrigin.PLUGINS,
-                        places.toArray(URL[]::new),
-                        thread.getContextClassLoader()));
+        PluginLoader.install(places);
         requireDifferent("workloads", Choices.names(Workload.all(), Workload::name));
         requireDifferent("faults", Choices.names(Faults.all(), Fault::text));
         requireDifferent("systems", Systems.names());
