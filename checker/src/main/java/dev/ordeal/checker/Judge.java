@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.commit.Committed;
@@ -7,6 +8,7 @@ import dev.ordeal.checker.commit.UnknownOutcomes;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.linear.Linearizability;
 import dev.ordeal.checker.model.Model;
+import dev.ordeal.checker.model.Models;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -155,6 +157,27 @@ public final class Judge {
                 ? finding.withSentence("it " + why)
                 : finding.with(new Verdict.Undecided(finding.check() + " " + why))
                         .because(UndecidedReason.NOTHING_TO_CHECK);
+    }
+
+    /// Decides whether a history is linearizable by a model, within the default bounds.
+    ///
+    /// @throws IllegalArgumentException if the model does not know an operation of the history
+    public Finding linearizable(History history, Model<?> model) {
+        return linearizable(linearizable(model).name(), history, model, Bounds.defaults());
+    }
+
+    /// Returns the check that a record is linearizable by a model that has no registered name.
+    @Internal
+    public Check linearizable(Model<?> model) {
+        String name = LinearizableCheck.PREFIX + Models.distinctName(model);
+        return Check.of(
+                name,
+                (record, bounds) -> {
+                    Check rules =
+                            new LinearizableCheck(
+                                    name, model, engine, new Checks(engine)::committed);
+                    return Checks.ofClients(rules, model.vocabulary(), record, bounds);
+                });
     }
 
     /// Decides whether a history is linearizable by a model, which may be your own.

@@ -21,6 +21,7 @@ import dev.ordeal.checker.model.Bank;
 import dev.ordeal.checker.model.Call;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
+import dev.ordeal.checker.model.StepModel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -92,7 +93,11 @@ record LinearizableCheck(
                 }
                 case Decision.NotLinearizable(String sentence, int[] core) -> {
                     state = KeyResult.State.VIOLATED;
-                    Diagnosis diagnosis = diagnoser.diagnose(core, sentence);
+                    // The usual names of anomalies assume that operations mean what they do in our
+                    // models.
+                    Diagnosis diagnosis =
+                            diagnoser.diagnose(
+                                    model instanceof StepModel ? new int[0] : core, sentence);
                     String whole = diagnosis.sentence(part.key());
                     (diagnosis.happened().equals(sentence) ? unnamed : named)
                             .add(new Evidence(diagnosis.kind(), whole, list(core)));
@@ -122,7 +127,8 @@ record LinearizableCheck(
                                 ? new Verdict.Undecided(open.getFirst().sentence(), open)
                                 : ordered(run, witnesses, operations, overlooked, bounds);
         Map<String, Object> figures = Map.of("operations", operations);
-        Details details = new Details(model.name(), engines, time, keys, overlooked, figures);
+        Details details =
+                new Details(Models.distinctName(model), engines, time, keys, overlooked, figures);
         return new Finding(name, verdict, List.of(), details)
                 .comparing(Compared.of(operations, Unit.OPERATION).and(parts.size(), Unit.KEY));
     }
@@ -226,7 +232,11 @@ record LinearizableCheck(
                 state = model.step(before, Call.of(history, order[place])).orElse(before);
                 if (place >= order.length - LAST_STEPS) {
                     String what = Descriptions.operation(history, order[place]);
-                    last.add(new KeyResult.Step(order[place], what, Descriptions.value(state)));
+                    String after =
+                            Models.isBuiltIn(model)
+                                    ? Descriptions.value(state)
+                                    : Descriptions.state(history, order[place], model, state);
+                    last.add(new KeyResult.Step(order[place], what, after));
                 }
             }
         } catch (Exhausted e) {

@@ -13,17 +13,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Compiles and runs the program of `docs/reference/checker.md`. No other module is on the class path here.
+/// Compiles and runs the programs of `docs/reference/checker.md`. No other module is on the class path here.
 @Tag("landing")
 final class CheckerPageTest {
     private static final Pattern PROGRAM_AND_OUTPUT =
             Pattern.compile("(?s)```java (\\S+)\n(.*?)```.*?```text\n(.*?)```");
 
     @Test
-    void theProgramPrintsWhatThePageShows(@TempDir Path folder) throws IOException {
+    void theProgramsPrintWhatThePageShows(@TempDir Path folder) throws IOException {
         Path page = Path.of(System.getProperty("ordeal.home"), "docs", "reference", "checker.md");
         Matcher blocks = PROGRAM_AND_OUTPUT.matcher(Files.readString(page));
-        assertThat(blocks.find()).isTrue();
+        assertThat(blocks.results().count()).isEqualTo(2);
+        blocks.reset();
+        while (blocks.find()) {
+            checkProgram(blocks, folder);
+        }
+    }
+
+    private void checkProgram(Matcher blocks, Path folder) throws IOException {
         Path program = Files.writeString(folder.resolve(blocks.group(1)), blocks.group(2));
 
         List<String> printed = run(program);

@@ -72,6 +72,21 @@ public final class HistoryAssert {
         return passes(LINEARIZABLE + model);
     }
 
+    /// Asserts that the history is linearizable by a model of your own, such as one from [Model#of].
+    ///
+    /// @throws AssertionFailedError with the operations that cannot be explained
+    /// @throws TestAbortedException if the judge cannot decide
+    public HistoryAssert isLinearizable(Model<?> model) {
+        History read =
+                InModelsWords.of(
+                        history,
+                        how.withModel(Models.isBuiltIn(model) ? model.name() : "")
+                                .withVocabulary(model.vocabulary()));
+        JudgedRun judged = JudgedRun.history(read, new Judge().linearizable(model), page, bounds);
+        require(judged.judgement().verdict(), undecided, judged.text());
+        return this;
+    }
+
     static void requireModel(String model) {
         if (Models.named(model).isEmpty()) {
             String all = String.join(", ", Models.all().stream().map(Model::name).toList());

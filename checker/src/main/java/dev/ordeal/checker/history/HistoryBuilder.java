@@ -147,6 +147,48 @@ public final class HistoryBuilder {
         columns.timed = false;
     }
 
+    /// Adds the call of an operation without an argument, such as a read. Returns the number of the operation.
+    public int invoke(long timeNanos, Object process, String f, Object key) {
+        return invoke(timeNanos, process, f, key, new Result.Unknown(), null, null);
+    }
+
+    /// Adds the call of an operation with an argument: a text, a number, or a record, list or map of these. Returns the number of the
+    /// operation.
+    public int invoke(long timeNanos, Object process, String f, Object key, Object argument) {
+        return invoke(timeNanos, process, f, key, toResult(argument), null, null);
+    }
+
+    /// Adds the successful return of the process's call, without a value.
+    public int ok(long timeNanos, Object process) {
+        return ok(timeNanos, process, new Result.Unknown());
+    }
+
+    /// Adds the successful return of the process's call, with a value. `Absent.ABSENT`, an empty `Optional` and null all say that
+    /// the key had none.
+    public int returned(long timeNanos, Object process, @Nullable Object value) {
+        return ok(timeNanos, process, toResult(value));
+    }
+
+    /// Adds the end of a call that certainly had no effect.
+    public int fail(long timeNanos, Object process) {
+        return fail(timeNanos, process, null);
+    }
+
+    /// Adds the end of a call whose outcome is unknown, as after a timeout.
+    public int unknown(long timeNanos, Object process) {
+        return unknown(timeNanos, process, null);
+    }
+
+    /// Values that come from Java objects have their types, so the number 5 is not taken for a text "5" that was written.
+    private Result toResult(@Nullable Object value) {
+        if (!columns.how.strictTypes()) {
+            columns.how = columns.how.withStrictTypes(true);
+        }
+        return value instanceof Result result
+                ? result
+                : new Result.Value(PlainValues.convert(value));
+    }
+
     /// A process calls an operation, with an argument or [Result.Unknown]. Returns the number of the operation.
     public int invoke(
             long timeNanos,

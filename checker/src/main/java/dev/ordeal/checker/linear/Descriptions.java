@@ -4,7 +4,8 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Result;
-import dev.ordeal.checker.model.Absent;
+import dev.ordeal.checker.model.Model;
+import dev.ordeal.checker.model.Models;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -12,14 +13,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Describes operations in words, for the sentences of the evidence.
 public final class Descriptions {
-    private static final int MAX_VALUE = 60;
-    private static final Pattern REPEATED = Pattern.compile("(.)\\1{9,}");
     private static final int MAX_NAMED = 8;
 
     private Descriptions() {}
@@ -63,16 +61,20 @@ public final class Descriptions {
     /// Why an open operation does not extend an order.
     ///
     /// @param fits whether the model would accept it in this state
-    public static String stuck(History history, int i, @Nullable Object state, boolean fits) {
+    public static String stuck(
+            History history, int i, Model<?> model, @Nullable Object state, boolean fits) {
         String why =
                 fits
                         ? " fits the state %s, but does not help: with it, the next response is still impossible"
                         : " cannot be next: the state is %s";
-        return timed(history, i) + why.formatted(state(history, i, state));
+        return timed(history, i) + why.formatted(state(history, i, model, state));
     }
 
     /// A state of the object that operation `i` acts on.
-    public static String state(History history, int i, @Nullable Object state) {
+    public static String state(History history, int i, Model<?> model, @Nullable Object state) {
+        if (!Models.isBuiltIn(model)) {
+            return ValueText.TYPED.format(state);
+        }
         boolean lock = history.f(i).equals("acquire") || history.f(i).equals("release");
         return lock && state instanceof Boolean held ? (held ? "held" : "free") : value(state);
     }
@@ -144,52 +146,8 @@ public final class Descriptions {
                 + unit;
     }
 
-    private static String element(@Nullable Object value) {
-        return switch (value) {
-            case null -> Absent.ABSENT.toString();
-            case String text -> quoted(text);
-            case List<?> list ->
-                    list.stream()
-                            .map(Descriptions::element)
-                            .collect(Collectors.joining(", ", "[", "]"));
-            default -> value.toString();
-        };
-    }
-
-    /// Formats a text, with quotes only if it could be mistaken, for example for a number.
-    private static String quoted(String text) {
-        boolean ambiguous =
-                text.isEmpty()
-                        || text.equals("true")
-                        || text.equals("false")
-                        || text.equals("null")
-                        || text.equals(Absent.ABSENT.toString())
-                        || ("0123456789+-.".indexOf(text.charAt(0)) >= 0 && isNumber(text));
-        return ambiguous ? '"' + text + '"' : text;
-    }
-
-    private static boolean isNumber(String text) {
-        try {
-            return new BigDecimal(text).signum() < 2;
-        } catch (NumberFormatException e) {
-            return false;
-        }
-    }
-
-    /// Formats a value, and shortens long ones: first where a character is repeated, which says nothing. Absent is "absent", and texts
-    /// that look like numbers have quotes, also in lists.
+    /// Formats a value, and shortens a long one. Absent is "absent", and texts that look like something else have quotes.
     public static String value(@Nullable Object value) {
-        String text =
-                value == null || value instanceof String || value instanceof List
-                        ? element(value)
-                        : value.toString().replace("null", "absent");
-        if (text.length() > MAX_VALUE) {
-            text = REPEATED.matcher(text).replaceAll("$1$1$1…");
-        }
-        return text.length() <= MAX_VALUE
-                ? text
-                : text.substring(0, MAX_VALUE / 2)
-                        + " … "
-                        + text.substring(text.length() - MAX_VALUE / 2);
+        return ValueText.BRIEF.format(value);
     }
 }

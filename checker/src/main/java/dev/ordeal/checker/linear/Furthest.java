@@ -96,7 +96,8 @@ final class Furthest {
             // Uncertain operations are not candidates for the next one.
             if (!placed.get(i) && part.required(i)) {
                 boolean fits = model.step(state, part.call(i)).isPresent();
-                stuck.add(Descriptions.stuck(part.history(), part.operation(i), state, fits));
+                stuck.add(
+                        Descriptions.stuck(part.history(), part.operation(i), model, state, fits));
             }
         }
         return new Decision.Progress(order, stuck);

@@ -45,8 +45,8 @@ public record AppendList(String name, String append, String read) implements Mod
         if (!call.f().equals(read)) {
             throw new UnknownOperationException(this, call.f());
         }
-        boolean none = state.isEmpty() && call.couldAnswer(Absent.ABSENT);
-        return only(none || call.couldAnswer(state), state);
+        boolean none = state.isEmpty() && call.couldSee(Absent.ABSENT);
+        return only(none || call.couldSee(state), state);
     }
 
     /// A list leads to all lists of which it is a prefix.

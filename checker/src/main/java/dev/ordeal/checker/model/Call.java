@@ -2,11 +2,14 @@ package dev.ordeal.checker.model;
 
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.PlainValues;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.Values;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /// One operation for a model: its argument and its response. Absent values, also in lists, are [Absent#ABSENT].
 ///
@@ -29,13 +32,51 @@ public record Call(String f, Object key, Object argument, Result result, Outcome
         return number == Values.NONE ? Absent.ABSENT : values.get(number, Absent.ABSENT);
     }
 
-    /// Whether this response is possible for a client that saw what this one saw.
-    public boolean couldAnswer(Object value) {
-        return couldAnswer(value, Object::equals);
+    /// Returns the argument as an object of this type, such as `String`, `Long` or a record; null if there is none.
+    ///
+    /// @throws IllegalArgumentException if it does not fit the type
+    public <T> @Nullable T argument(Class<T> type) {
+        return PlainValues.read(argument, type);
+    }
+
+    /// Whether the call returned a value, which may be an absent one. A call with an unknown outcome returned none.
+    public boolean hasResult() {
+        return result instanceof Result.Value;
+    }
+
+    /// Returns the result as an object of this type, such as `String`, `Long` or a record; null if the value was absent.
+    ///
+    /// @throws IllegalStateException if the call [has no result][#hasResult]
+    /// @throws IllegalArgumentException if it does not fit the type
+    public <T> @Nullable T result(Class<T> type) {
+        if (!hasResult()) {
+            throw new IllegalStateException(
+                    "this %s has no result, as after a timeout: ask hasResult() first, or use couldAnswer(…)"
+                            .formatted(f));
+        }
+        return PlainValues.read(answer(), type);
+    }
+
+    /// Whether the call returned this value, or [has no result][#hasResult] and so may have. Values are compared as a history holds
+    /// them: an `Integer` equals a `Long`, null is absent, a record equals a map of its components, and a set a sorted list.
+    public boolean couldAnswer(@Nullable Object value) {
+        if (!hasResult() || answer().equals(value)) {
+            return true;
+        }
+        try {
+            return Objects.equals(PlainValues.convert(value), PlainValues.convert(answer()));
+        } catch (PlainValues.NoValueException e) {
+            return false;
+        }
+    }
+
+    /// A faster [#couldAnswer], for values that already have the form of a history.
+    boolean couldSee(Object value) {
+        return couldSee(value, Object::equals);
     }
 
     /// @param holds whether a value that a client saw is the one in a state
-    boolean couldAnswer(Object state, BiPredicate<Object, Object> holds) {
+    boolean couldSee(Object state, BiPredicate<Object, Object> holds) {
         return !(result instanceof Result.Value(Object seen)) || holds.test(state, seen);
     }
 

@@ -22,18 +22,18 @@ interface Cell extends OwnModel<Object> {
     @Override
     default Optional<Object> step(Object state, Call call) {
         return switch (call.f()) {
-            case "get", "read" -> only(call.couldAnswer(state, this::holds), state);
+            case "get", "read" -> only(call.couldSee(state, this::holds), state);
             case "put", "write" -> Optional.of(call.argument());
             case "cas" -> OwnModel.cas(state, call, this::holds);
             case "read-or-absent" ->
-                    only(state.equals(deleted()) || call.couldAnswer(state, this::holds), state);
+                    only(state.equals(deleted()) || call.couldSee(state, this::holds), state);
             case "cas-or-same" ->
                     only(
                             holds(state, call.expected()) || holds(state, call.replacement()),
                             call.replacement());
-            case "exists" -> only(call.couldAnswer(!state.equals(deleted())), state);
-            case "delete-if-present" -> only(call.couldAnswer(!state.equals(deleted())), deleted());
-            case "get-and-delete" -> only(call.couldAnswer(state, this::holds), deleted());
+            case "exists" -> only(call.couldSee(!state.equals(deleted())), state);
+            case "delete-if-present" -> only(call.couldSee(!state.equals(deleted())), deleted());
+            case "get-and-delete" -> only(call.couldSee(state, this::holds), deleted());
             default -> changed(state, call);
         };
     }

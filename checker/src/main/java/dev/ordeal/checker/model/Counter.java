@@ -35,7 +35,7 @@ public record Counter(String name, Long initial) implements OwnModel<Long> {
     @Override
     public Optional<Long> step(Long state, Call call) {
         if (call.f().equals("read")) {
-            boolean untouched = state == 0 && call.couldAnswer(Absent.ABSENT);
+            boolean untouched = state == 0 && call.couldSee(Absent.ABSENT);
             return only(answers(call, state) || untouched, state);
         }
         long next = state + change(call);
@@ -61,7 +61,7 @@ public record Counter(String name, Long initial) implements OwnModel<Long> {
 
     /// Numbers may come back as texts.
     private static boolean answers(Call call, long number) {
-        return call.couldAnswer(number) || call.couldAnswer(Long.toString(number));
+        return call.couldSee(number) || call.couldSee(Long.toString(number));
     }
 
     /// What a call adds to the count.

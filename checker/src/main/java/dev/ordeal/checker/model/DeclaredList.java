@@ -16,11 +16,11 @@ public record DeclaredList(String name) implements OwnModel<Object> {
     public Optional<Object> step(Object state, Call call) {
         boolean open = state == Absent.ABSENT;
         return switch (call.f()) {
-            case "read" -> only(call.couldAnswer(state), state);
+            case "read" -> only(call.couldSee(state), state);
             case "declare" ->
                     call.mayHaveHappened()
                             ? only(open, call.argument())
-                            : only(!open && call.couldAnswer(state), state);
+                            : only(!open && call.couldSee(state), state);
             default -> throw new UnknownOperationException(this, call.f());
         };
     }

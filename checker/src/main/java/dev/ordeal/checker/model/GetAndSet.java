@@ -21,8 +21,8 @@ public record GetAndSet(String name, Object initial) implements OwnModel<Object>
     @Override
     public Optional<Object> step(Object state, Call call) {
         return switch (call.f()) {
-            case "read" -> only(call.couldAnswer(state), state);
-            case "write", "swap", "get-and-set" -> only(call.couldAnswer(state), call.argument());
+            case "read" -> only(call.couldSee(state), state);
+            case "write", "swap", "get-and-set" -> only(call.couldSee(state), call.argument());
             case "cas" -> OwnModel.cas(state, call);
             default -> throw new UnknownOperationException(this, call.f());
         };

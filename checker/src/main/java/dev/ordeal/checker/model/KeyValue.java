@@ -59,7 +59,7 @@ public record KeyValue(String name, Object initial) implements Cell {
     private Optional<Object> putIfAbsent(Object state, Call call) {
         boolean absent = state.equals(deleted());
         if (!call.mayHaveHappened()) {
-            return only(!absent && call.couldAnswer(state, this::holds), state);
+            return only(!absent && call.couldSee(state, this::holds), state);
         }
         Object answer = call.answer();
         boolean refused = call.refused() || answer.equals(0L);

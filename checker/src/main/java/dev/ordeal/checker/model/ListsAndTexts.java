@@ -54,7 +54,7 @@ public record ListsAndTexts(String name) implements Cell {
         Object before = state == Absent.ABSENT ? "0" : state;
         return (before instanceof String ? KeyValue.sum(before, by) : Optional.<Long>empty())
                 .map(sum -> (Object) Long.toString(sum))
-                .filter(call::couldAnswer);
+                .filter(call::couldSee);
     }
 
     /// A sum is a text too, even if the answers were recorded as numbers.

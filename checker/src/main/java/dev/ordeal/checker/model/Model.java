@@ -2,17 +2,40 @@ package dev.ordeal.checker.model;
 
 import dev.ordeal.checker.history.Denial;
 import dev.ordeal.checker.history.Vocabulary;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /// A sequential object: it defines the behaviour when operations come one after the other. States must be immutable and have
 /// `equals` and `hashCode`. Implementations are pure, so they can be called by any thread, any number of times.
 ///
 /// @param <S> the state
 public interface Model<S> {
+    /// Creates a model from its initial state and a step function. Each key has a state of its own.
+    ///
+    /// ```java
+    /// Model<Long> tickets = Model.of("tickets", 0L, (next, call) ->
+    ///         call.couldAnswer(next) ? Optional.of(next + 1) : Optional.empty());
+    /// ```
+    ///
+    /// @param step returns the state after a call, or nothing if the call cannot have its result in the given state; see [#step]
+    static <S> StepModel<S> of(String name, S initial, BiFunction<S, Call, Optional<S>> step) {
+        return StepModel.create(name, initial, step);
+    }
+
+    /// Creates a model in which a call may lead to several states, such as a cache that may drop an entry at any time. The history is
+    /// linearizable if some choice among them explains it.
+    ///
+    /// @param step returns all states that are possible after a call; none if the call cannot have its result in the given state
+    static <S> StepModel<Set<S>> nondeterministic(
+            String name, S initial, BiFunction<S, Call, ? extends Collection<S>> step) {
+        return StepModel.createNondeterministic(name, initial, step);
+    }
+
     /// The name on the command line: `cas-register`.
     String name();
 

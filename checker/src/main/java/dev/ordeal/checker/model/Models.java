@@ -3,6 +3,7 @@ package dev.ordeal.checker.model;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Values;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,22 @@ public final class Models {
 
     public static List<Model<?>> all() {
         return ALL;
+    }
+
+    /// Whether a model is one of [#all], perhaps with another initial state.
+    @Internal
+    public static boolean isBuiltIn(Model<?> model) {
+        return !(model instanceof StepModel)
+                && model.getClass().getPackageName().equals(Models.class.getPackageName());
+    }
+
+    /// The name of a model in a finding. A user's `counter` is called `own counter`, so that no report takes it for the built-in one.
+    @Internal
+    public static String distinctName(Model<?> model) {
+        String plain = model.name().split(FROM, 2)[0];
+        boolean isTaken =
+                !isBuiltIn(model) && ALL.stream().anyMatch(ours -> ours.name().equals(plain));
+        return isTaken ? "own " + model.name() : model.name();
     }
 
     /// The model with this name, optionally with ` from ` and a value; empty if there is none. It is one of ours, or one of another jar

@@ -80,6 +80,6 @@ interface OwnModel<S> extends Model<S> {
             return only(matches, call.replacement());
         }
         // The value that a refused compare-and-set reports was the current one.
-        return only(!matches && call.couldAnswer(state, holds), state);
+        return only(!matches && call.couldSee(state, holds), state);
     }
 }

@@ -45,9 +45,9 @@ public record Queue(String name, Discipline discipline) implements OwnModel<List
                         case "size", "len" -> (long) state.size();
                         default -> throw new UnknownOperationException(this, call.f());
                     };
-            return only(call.couldAnswer(answer), state);
+            return only(call.couldSee(answer), state);
         }
-        if (!call.couldAnswer(first)) {
+        if (!call.couldSee(first)) {
             return Optional.empty();
         }
         return Optional.of(state.isEmpty() ? state : SharedList.of(state).without(0));

@@ -35,7 +35,7 @@ public record ValueSet(String name) implements OwnModel<Set<Object>> {
                     only(answers(state, call, true), SharedSet.of(state).with(call.argument()));
             case "remove" ->
                     only(answers(state, call, false), SharedSet.of(state).without(call.argument()));
-            case "contains" -> only(call.couldAnswer(state.contains(call.argument())), state);
+            case "contains" -> only(call.couldSee(state.contains(call.argument())), state);
             case "read" -> only(reads(state, call), state);
             default -> throw new UnknownOperationException(this, call.f());
         };
@@ -43,15 +43,15 @@ public record ValueSet(String name) implements OwnModel<Set<Object>> {
 
     /// Whether a change could answer this: nothing, its argument, or whether the set was another one before.
     private static boolean answers(Set<Object> state, Call call, boolean adds) {
-        return call.couldAnswer(Absent.ABSENT)
-                || call.couldAnswer(call.argument())
-                || call.couldAnswer(state.contains(call.argument()) != adds);
+        return call.couldSee(Absent.ABSENT)
+                || call.couldSee(call.argument())
+                || call.couldSee(state.contains(call.argument()) != adds);
     }
 
     private static boolean reads(Set<Object> state, Call call) {
         return call.result() instanceof Result.Value(Collection<?> seen)
                 ? seen.size() == state.size() && new HashSet<>(seen).equals(state)
                 : call.result() instanceof Result.Unknown
-                        || (state.isEmpty() && call.couldAnswer(Absent.ABSENT));
+                        || (state.isEmpty() && call.couldSee(Absent.ABSENT));
     }
 }

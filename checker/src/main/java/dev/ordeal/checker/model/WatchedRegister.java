@@ -35,11 +35,11 @@ public record WatchedRegister(String name) implements OwnModel<List<Object>> {
             case "put", "write" -> Optional.of(with(changes, call.argument()));
             case "delete" ->
                     Optional.of(now == Absent.ABSENT ? changes : with(changes, Absent.ABSENT));
-            case "get", "read" -> only(call.couldAnswer(now), changes);
+            case "get", "read" -> only(call.couldSee(now), changes);
             case "cas" ->
                     OwnModel.cas(now, call)
                             .map(after -> call.mayHaveHappened() ? with(changes, after) : changes);
-            case "watch" -> only(call.couldAnswer(Absent.ABSENT) || shows(changes, call), changes);
+            case "watch" -> only(call.couldSee(Absent.ABSENT) || shows(changes, call), changes);
             default -> throw new UnknownOperationException(this, call.f());
         };
     }

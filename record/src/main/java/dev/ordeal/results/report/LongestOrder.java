@@ -68,11 +68,14 @@ record LongestOrder(String sentence, List<Step> steps, List<String> reasons) {
             if (!step.before().equals(previous)) {
                 words +=
                         "fits once other operations have made the state "
-                                + state(history, index, step.before())
+                                + state(history, index, model, step.before())
                                 + "; ";
             }
             words += step.after().equals(step.before()) ? "the state stays " : "the state becomes ";
-            steps.add(new Step(index, Printable.line(words + state(history, index, step.after()))));
+            steps.add(
+                    new Step(
+                            index,
+                            Printable.line(words + state(history, index, model, step.after()))));
             previous = step.after();
         }
         String hopeless =
@@ -82,7 +85,8 @@ record LongestOrder(String sentence, List<Step> steps, List<String> reasons) {
                         .limit(MAX_REASONS)
                         .map(next ->
                                 Printable.line(
-                                        stuck(history, next, order.state(), false) + hopeless))
+                                        stuck(history, next, model, order.state(), false)
+                                                + hopeless))
                         .toList();
         String sentence =
                 size == 1

@@ -3,10 +3,12 @@ package dev.ordeal.workloads.session;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.checker.Check;
 import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.RecordState;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
@@ -284,7 +286,20 @@ public record JudgedRun(
     /// @throws IllegalArgumentException if the history has operations that the check does not know
     public static JudgedRun history(
             History history, String check, @Nullable Path page, Judge judge, Bounds bounds) {
-        return history(history, check, page, judge, bounds, TextReport::ofHistory);
+        return history(history, check, List.of(), page, judge, bounds, TextReport::ofHistory);
+    }
+
+    /// The same for a check that has no registered name.
+    public static JudgedRun history(
+            History history, Check check, @Nullable Path page, Bounds bounds) {
+        return history(
+                history,
+                check.name(),
+                List.of(check),
+                page,
+                new Judge(),
+                bounds,
+                TextReport::ofHistory);
     }
 
     /// The same for a row of a table: its text is only the sentence of the verdict.
@@ -293,6 +308,7 @@ public record JudgedRun(
         return history(
                 history,
                 check,
+                List.of(),
                 page,
                 judge,
                 bounds,
@@ -302,11 +318,19 @@ public record JudgedRun(
     private static JudgedRun history(
             History history,
             String check,
+            List<Check> ownChecks,
             @Nullable Path page,
             Judge judge,
             Bounds bounds,
             BiFunction<History, Judgement, String> report) {
-        RunRecord run = new RunRecord(history, List.of(), List.of(check), Expectations.none());
+        RunRecord run =
+                new RunRecord(
+                        history,
+                        List.of(),
+                        List.of(check),
+                        Expectations.none(),
+                        RecordState.unknown(),
+                        ownChecks);
         Judgement judgement = new Judgement(List.of(judge.check(check, run, bounds)));
         Thread.interrupted();
         if (page != null) {
