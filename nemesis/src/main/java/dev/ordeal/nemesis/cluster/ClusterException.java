@@ -21,9 +21,18 @@ public sealed class ClusterException extends RuntimeException
     public static final class ProgramFailed extends ClusterException {
         public final String machine;
 
+        /// Whether a job ended with a signal or a logged failure, such as a panic, and not with an ordinary error.
+        final boolean hasCrashed;
+
         public ProgramFailed(NodeId machine, String message) {
+            this(machine, message, /* hasCrashed= */ false);
+        }
+
+        @Internal
+        public ProgramFailed(NodeId machine, String message, boolean hasCrashed) {
             super(message);
             this.machine = machine.name();
+            this.hasCrashed = hasCrashed;
         }
     }
 

@@ -37,6 +37,8 @@ final class ContainerStart {
     /// About what `docker exec` takes.
     private static final Duration HOOK_DELAY = Duration.ofMillis(100);
 
+    private static final Duration RECOVERY_POLL = Duration.ofMillis(250);
+
     private static final int QUOTED_LINES = 12;
     private static final int QUOTED_LOGS = 5;
 
@@ -123,7 +125,7 @@ final class ContainerStart {
             awaitReady(machine, /* untilStable= */ false);
         } else {
             progressOf(machine).started.countDown();
-            host.containers().orElseThrow().runOnce(job);
+            runJob(job, lifecycle);
         }
         lastReadyNanos = System.nanoTime();
         waiting.remove(machine);
@@ -131,6 +133,60 @@ final class ContainerStart {
         progressOf(machine).healthy.countDown();
         progressOf(machine).ready.countDown();
         return machine;
+    }
+
+    /// Runs a job. If it fails after a fault, it runs again when the nodes are back, as with a second `docker compose up`. Each further
+    /// attempt needs a new fault, so a job that cannot recover from its interruption still fails the start. A crash is never repeated.
+    private void runJob(FromImages.Job job, Lifecycle lifecycle) throws InterruptedException {
+        ContainerHost containerHost = host.containers().orElseThrow();
+        int earlierStrikes = 0;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                if (attempt == 1) {
+                    containerHost.runOnce(job);
+                } else {
+                    containerHost.runAgain(system, job);
+                    containerHost.note(
+                            "the job %s failed after a fault during startup, and succeeded when Ordeal ran it again"
+                                    .formatted(job.machine()));
+                }
+                return;
+            } catch (ClusterException.ProgramFailed failed) {
+                List<NodeId> struck = containers.struckInStart();
+                if (failed.hasCrashed || struck.isEmpty()) {
+                    throw failed;
+                }
+                if (struck.size() == earlierStrikes) {
+                    throw new ClusterException(
+                            "a job failed after a fault during startup, and again without one: "
+                                    + failed.getMessage(),
+                            failed);
+                }
+                earlierStrikes = struck.size();
+                awaitNodesOfJob(lifecycle, struck);
+            }
+        }
+    }
+
+    /// Waits until a job's dependencies are ready again, and the struck nodes that had been ready. Other nodes may need the job first.
+    private void awaitNodesOfJob(Lifecycle job, List<NodeId> struck) throws InterruptedException {
+        List<NodeId> needed =
+                spec.ids().stream()
+                        .filter(node ->
+                                job.dependencies().containsKey(node)
+                                        || (struck.contains(node)
+                                                && progressOf(node).ready.getCount() == 0))
+                        .toList();
+        StartPatience patience = lives.patience(needed);
+        while (!needed.stream().allMatch(this::isReadyOrCompleted)
+                && !patience.isOver(System.nanoTime())) {
+            Thread.sleep(RECOVERY_POLL);
+        }
+    }
+
+    private boolean isReadyOrCompleted(NodeId node) {
+        return restartOf(node).hasSucceeded()
+                || whyNotReady(node, /* untilStable= */ false).isEmpty();
     }
 
     static void runHooks(NodeHost host, NodeId node, List<Lifecycle.Hook> hooks)

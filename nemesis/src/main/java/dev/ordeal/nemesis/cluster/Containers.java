@@ -28,6 +28,9 @@ final class Containers {
     /// The nodes whose exit was a finding, so that nobody needs to wait for their recovery.
     private final Set<NodeId> failed = new ConcurrentSkipListSet<>();
 
+    /// The nodes that faults have hit during the first start, in the order of time. A node appears once for each fault.
+    private final List<NodeId> struckInStart = new CopyOnWriteArrayList<>();
+
     private volatile boolean isStarting = true;
     private volatile OptionalLong healedNanos = OptionalLong.empty();
 
@@ -96,8 +99,15 @@ final class Containers {
     void struck(Injection injection) {
         if (!isEmpty()) {
             inForce.add(injection);
+            if (isStarting) {
+                struckInStart.addAll(injection.nodes());
+            }
             findServers();
         }
+    }
+
+    List<NodeId> struckInStart() {
+        return List.copyOf(struckInStart);
     }
 
     void healed(Injection injection) {

@@ -189,7 +189,9 @@ final class ImageMachines implements ContainerHost {
                     return;
                 }
                 throw new ClusterException.ProgramFailed(
-                        name, name + ", which others wait for, " + ExitWords.of(exit));
+                        name,
+                        name + ", which others wait for, " + ExitWords.of(exit),
+                        hasCrashed(exit));
             }
             backOff = RestartPolicy.backOff(backOff, Duration.ofNanos(System.nanoTime() - began));
             try {

@@ -2,10 +2,14 @@ package dev.ordeal.workloads.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What real compose files rely on at the start and after exits, on an image of a static busybox. It needs no engine.
 @Tag("nightly")
@@ -53,6 +57,61 @@ services:
         assertThat(recorded("nodes/seed/node.log")).containsOnlyOnce("seeded");
         assertThat(recorded("history.jsonl")).doesNotContain("had completed before");
         assertThat(ordeal("replay results/latest")).contains("the replay is the same");
+    }
+
+    /// The store is killed while the migration polls it. The second migration cannot run twice, and the third panics.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    true             | true              | 0 | the job migrate failed after a fault during startup, and succeeded
+                    mkdir /data/lock | true              | 2 | a job failed after a fault during startup, and again without one: migrate
+                    true             | echo "panic: no" | 2 | UNDECIDED: migrate, which others wait for
+                    """)
+    void aJobThatAFaultInterruptsDuringStartupRunsAgain(
+            String preparation, String onError, int exitCode, String sentence) throws Exception {
+        assertThat(
+                        run(
+                                NO_FAULTS,
+"""
+volumes: {store: {}, migrate: {}}
+services:
+  store: {image: box, command: sh -c '(sleep 2; touch /data/mark) & exec serve right', expose: [80], volumes: ["store:/data"]}
+  migrate:
+    image: box
+    command: [sh, -ec, '%s; for i in $$(seq 20); do wget -qO- store || { %s; exit 1; }; sleep 0.2; done']
+    volumes: ["migrate:/data"]
+    depends_on: [store]
+  web:
+    image: box
+    depends_on: {migrate: {condition: service_completed_successfully}}
+"""
+                                        .formatted(preparation, onError)))
+                .endsWith("exit code 0");
+        ObjectMapper json = new ObjectMapper();
+        ObjectNode plan = (ObjectNode) json.readTree(recorded("plan.json"));
+        plan.set(
+                "strikes",
+                json.readTree(
+                        """
+                        [{"id": 1, "atNanos": 0, "durationNanos": 1000000000, "fault": "kill one", "choice": 1, "course": null, "moment": null,
+                          "trigger": {"event": "create mark", "node": "store", "nth": 1, "diskCalls": 0, "after": true,
+                                      "delayNanos": 0, "inStart": true, "inRelay": false}}]
+                        """));
+        // Only a plan with a timing may have triggers.
+        plan.set(
+                "timing",
+                json.readTree(
+                        """
+                        {"latencyNanos": 200000, "syncNanos": 200000, "cutsReset": false, "branches": [],
+                         "startsFast": true, "sleepsWhenIdle": true, "backsOff": true}
+                        """));
+        Files.writeString(project.resolve("killed.json"), plan.toString());
+
+        assertThat(ordeal("replay killed.json"))
+                .contains(sentence)
+                .endsWith("exit code " + exitCode);
     }
 
     @Test
