@@ -34,6 +34,7 @@ final class PairJudge {
 
     private final List<String> matched = new ArrayList<>();
     private final List<String> missed = new ArrayList<>();
+    private final List<String> failedRetries = new ArrayList<>();
     private final List<String> doubts = new ArrayList<>();
     private final Set<String> late = new TreeSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
@@ -99,7 +100,8 @@ final class PairJudge {
                 List.copyOf(late),
                 List.copyOf(notes),
                 List.copyOf(tolerated.values()),
-                varying);
+                varying,
+                failedRetries);
     }
 
     private List<String> withExcused(List<String> fields) {
@@ -254,18 +256,18 @@ final class PairJudge {
     }
 
     private void addMatch(KeyHistory episode) {
-        boolean isStuck =
-                pair.isRetry()
-                        && !episode.first().isDone()
-                        && !episode.second().isDone()
-                        && Stream.of(pair.then(pair.a()), pair.then(pair.a(), pair.a()))
-                                .map(references::after)
-                                .noneMatch(references.stateOf(episode)::equals);
-        if (isStuck && anomaly(episode, List.of()).isEmpty()) {
-            doubts.add(
-                    "nothing was done after %s, and the retry got %s"
-                            .formatted(episode.fault(), episode.second().answerText()));
-            return;
+        if (hasRetryLeftWorkUndone(episode) && anomaly(episode, List.of()).isEmpty()) {
+            failedRetries.add(episode.key());
+            KeyHistory.Reads later = episode.circumstances().afterLateRetry();
+            if (later == null || !showsCompleteWork(references.stateOf(episode, later))) {
+                doubts.add(
+                        "nothing was done after %s, and the retry got %s"
+                                .formatted(episode.fault(), episode.second().answerText()));
+                return;
+            }
+            notes.add(
+                    "%s: its retry got %s, and a later one completed the work"
+                            .formatted(pair.name(), episode.second().answerText()));
         }
         if (pair.isRace()
                 && !episode.first().isDone()
@@ -293,6 +295,33 @@ final class PairJudge {
         } else if (pair.isRace()) {
             Stream.of(episode.first(), episode.second()).forEach(this::noteIfNewError);
         }
+    }
+
+    private boolean hasRetryLeftWorkUndone(KeyHistory episode) {
+        return pair.isRetry()
+                && !episode.first().isDone()
+                && !episode.second().isDone()
+                && completeStates().noneMatch(references.stateOf(episode)::equals);
+    }
+
+    /// Whether a state is that of one or two complete requests, apart from the harmless traces of a fault. The user's accepted fields
+    /// still count here, because they may be all that tells complete work from none.
+    private boolean showsCompleteWork(State state) {
+        List<String> harmless =
+                withExcused(
+                        Stream.concat(
+                                        numbers.gapsIn(state).stream(),
+                                        RetryRecords.in(state, pair, references).stream())
+                                .toList());
+        return completeStates()
+                .anyMatch(complete ->
+                        state.differences(complete).stream()
+                                .allMatch(field -> field.isExcusedBy(harmless)));
+    }
+
+    /// The states after the request has run once, and twice.
+    private Stream<State> completeStates() {
+        return pair.shown().stream().map(references::after);
     }
 
     private void noteIfRetryCompleted(KeyHistory episode) {

@@ -1,5 +1,8 @@
 package dev.ordeal.checker.serial;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.checker.Judgement;
 import java.io.Serializable;
 import java.util.List;
@@ -16,6 +19,8 @@ import java.util.stream.Stream;
 /// @param notes what is unusual, but leaves no damage
 /// @param accepted the anomalies that `accept` hides
 /// @param varying the fields that are wrong in a control, in which the requests do not overlap
+/// @param failedRetries the keys on which both the request and its retry failed and left the work undone, as while a lease is held. Such a
+///     key has matched if a [late retry][Purpose#LATE_RETRY] completed the work. Missing in the files of 0.5.0
 public record PairResult(
         String pair,
         List<String> keys,
@@ -27,7 +32,9 @@ public record PairResult(
         List<String> late,
         List<String> notes,
         List<Anomaly> accepted,
-        List<String> varying)
+        List<String> varying,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                List<String> failedRetries)
         implements Serializable {
     /// Those of a run with serial episodes, as its check has found them.
     public static List<PairResult> allIn(Judgement judgement) {
@@ -47,7 +54,7 @@ public record PairResult(
             String pair, List<String> keys, String why, List<String> varying) {
         return new PairResult(
                 pair, keys, List.of(), List.of(), List.of(), why, List.of(), List.of(), List.of(),
-                List.of(), varying);
+                List.of(), varying, List.of());
     }
 
     /// The same with another doubt, and with further fields that were not compared.
@@ -63,7 +70,8 @@ public record PairResult(
                 late,
                 notes,
                 accepted,
-                varying);
+                varying,
+                failedRetries);
     }
 
     public boolean hasPassed() {

@@ -481,16 +481,26 @@ final class SerialCheckTest {
                 .isEqualTo(verdict);
     }
 
+    /// A complete request counts 10. The fault leaves `interrupted`, and the late retry `later`.
     @ParameterizedTest
-    @CsvSource({"10, false", "5, true"})
-    void aRetryThatWasToldToWaitMayCompleteTheWorkLater(long later, boolean isAccused) {
+    @CsvSource({
+        "5, 10, valid",
+        "0, 10, valid",
+        "5, 5, violated",
+        "5, 15, violated",
+        "5, 0, undecided",
+        "0, 0, undecided",
+        "0, 5, undecided"
+    })
+    void aRetryThatWasToldToWaitPassesOnlyIfALaterOneCompletesTheWork(
+            long interrupted, long later, String verdict) {
         serial = done -> count(10L * done);
         List<String> keys = new ArrayList<>();
         history(
                 serial.apply(2),
                 () -> {
                     keys.add(log.key);
-                    retry(count(5), 429, count(5)).run();
+                    retry(count(interrupted), 429, count(interrupted)).run();
                 });
         for (String key : keys) {
             log.begin(key);
@@ -498,8 +508,7 @@ final class SerialCheckTest {
             log.end(Purpose.LATE_RETRY, false, () -> read(count(later)));
         }
 
-        assertThat(check().judge(log.history()).verdict() instanceof Verdict.Violated)
-                .isEqualTo(isAccused);
+        assertThat(check().judge(log.history()).verdict().label()).isEqualTo(verdict);
     }
 
     @ParameterizedTest

@@ -48,8 +48,8 @@ public final class Journal implements AutoCloseable {
     /// The version of the format, and the fingerprints of the programs. Version 1 did not have this file.
     private static final String HEADER = "search.json";
 
-    /// Each line has had its version since this one, because a resumed search appends to the lines of an earlier release.
-    private static final int VERSION = 5;
+    /// Each line has had its version since version 5, because a resumed search appends to the lines of an earlier release.
+    private static final int VERSION = 6;
 
     private static final String VERSION_FIELD = "formatVersion";
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -155,9 +155,7 @@ record Confirmations(ExperimentList list, Map<String, Interference> interference
         compared.retainAll(keys);
         for (Sighting open : list.sightingsOf(id)) {
             if (open.awaitsConfirmation() && !shownAgain.contains(open.bug())) {
-                list.update(
-                        notShownAgain(
-                                open.afterAttempts(attempts), compared.size(), result, lesson));
+                list.update(notShownAgain(open.afterAttempts(attempts), compared, result, lesson));
             }
         }
         if (!result.doubt().isEmpty()) {
@@ -167,9 +165,9 @@ record Confirmations(ExperimentList list, Map<String, Interference> interference
         }
     }
 
-    /// @param compared the number of repetitions whose fault took effect, and whose reads were compared
+    /// @param compared the keys of the repetitions whose fault took effect, and whose reads were compared
     private static Sighting notShownAgain(
-            Sighting open, int compared, PairResult result, SerialLesson lesson) {
+            Sighting open, Set<String> compared, PairResult result, SerialLesson lesson) {
         String field = open.anomaly().field();
         boolean hasDoubt = !result.doubt().isEmpty();
         if (!lesson.problem().isEmpty()) {
@@ -184,7 +182,10 @@ record Confirmations(ExperimentList list, Map<String, Interference> interference
             return open.with(
                     Status.DISMISSED, field + " also varies if the requests do not overlap");
         }
-        boolean wasRepeated = compared >= SerialCheck.CONFIRMING_EPISODES;
+        boolean wasRepeated = compared.size() >= SerialCheck.CONFIRMING_EPISODES;
+        if (wasRepeated && !hasDoubt && !Collections.disjoint(compared, result.failedRetries())) {
+            return open.with(Status.DISMISSED, "a later retry completed the work");
+        }
         if (wasRepeated && result.explains(field)) {
             return open.with(
                     Status.DISMISSED,
@@ -194,7 +195,7 @@ record Confirmations(ExperimentList list, Map<String, Interference> interference
             return open.with(Status.UNCONFIRMED, result.doubt());
         }
         return wasRepeated
-                ? open.with(Status.DISMISSED, compared + " repetitions did not show it")
+                ? open.with(Status.DISMISSED, compared.size() + " repetitions did not show it")
                 : open.with(Status.UNCONFIRMED, "its fault did not take effect twice");
     }
 

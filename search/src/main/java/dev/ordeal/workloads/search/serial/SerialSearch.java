@@ -68,6 +68,9 @@ public final class SerialSearch {
     /// The ids of those in a turn whose result has not come yet.
     private final Set<String> planned = new HashSet<>();
 
+    /// The ids of the retries that a lease may have refused. They get a second screening, which waits until it has expired.
+    private final Set<String> needingLateRetry = new HashSet<>();
+
     private final Deque<Turn> ready = new ArrayDeque<>();
 
     /// The decoded writes that any try has shown.
@@ -253,7 +256,10 @@ public final class SerialSearch {
 
     private Turn screening(List<Interference> batch) {
         boolean isRepeated = batch.stream().anyMatch(one -> list.get(one.id()).misses() > 0);
-        Turn turn = SerialTry.screening(supply, batch, survey.isLate(), isRepeated).turn();
+        boolean retriesLate =
+                batch.stream().map(Interference::id).anyMatch(needingLateRetry::contains);
+        Turn turn =
+                SerialTry.screening(supply, batch, survey.isLate(), isRepeated, retriesLate).turn();
         planned.addAll(turn.experiments.values());
         return turn;
     }
@@ -422,6 +428,10 @@ public final class SerialSearch {
         addRemarks(lesson);
         turn.experiments.forEach((key, id) -> {
             PairResult result = lesson.resultOf(key);
+            boolean getsLateRetry =
+                    supply.check.waits()
+                            && !result.failedRetries().isEmpty()
+                            && needingLateRetry.add(id);
             if (result.missed().contains(key)) {
                 list.countMiss(
                         id, "in two attempts, this fault never came: " + named(id).faultText());
@@ -431,7 +441,9 @@ public final class SerialSearch {
                 // Its job may have ended during another episode. The next attempt waits for it.
                 list.countMiss(id, result.doubt());
             } else if (!result.doubt().isEmpty()) {
-                list.markNotComparable(id, result.doubt());
+                if (!getsLateRetry) {
+                    list.markNotComparable(id, result.doubt());
+                }
             } else if (result.matched().contains(key)) {
                 list.countRun(id, /* isViolated= */ false);
             }

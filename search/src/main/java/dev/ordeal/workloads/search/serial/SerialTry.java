@@ -102,11 +102,13 @@ final class SerialTry {
     ///
     /// @param isLate whether the requests have effects that come after the reads of their episodes
     /// @param awaitsEachLease whether each episode waits for a delayed job, which costs more than one wait at the end
+    /// @param retriesLate whether each retry is sent once more at the end, when a lease that refused it has expired
     static SerialTry screening(
             RequestSupply supply,
             List<Interference> interferences,
             boolean isLate,
-            boolean awaitsEachLease) {
+            boolean awaitsEachLease,
+            boolean retriesLate) {
         SerialTry planned = new SerialTry(supply, interferences);
         boolean waits =
                 isLate || interferences.stream().anyMatch(one -> one.pairing().awaitsSlowJob());
@@ -121,8 +123,13 @@ final class SerialTry {
                 interference -> planned.addTest(interference, SECOND, 0, awaitsEachLease));
         planned.addReferences(sequences);
         boolean awaitsLease =
-                supply.check.waits() && interferences.stream().anyMatch(Interference::mayDelayJob);
+                retriesLate
+                        || (supply.check.waits()
+                                && interferences.stream().anyMatch(Interference::mayDelayJob));
         planned.readAgainAfter(awaitsLease ? Duration.ofNanos(JOB_LEASE_NANOS) : lateWork);
+        if (retriesLate) {
+            planned.addLateRetries();
+        }
         return planned;
     }
 

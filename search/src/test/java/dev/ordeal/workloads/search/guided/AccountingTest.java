@@ -40,6 +40,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -283,7 +284,12 @@ final class AccountingTest {
                             : SerialCheck.pairName(one, rng.oneOf(OPERATIONS));
             behaviours.put(
                     List.of(pair, rng.oneOf(ModelService.WRITES)),
-                    rng.oneOf(List.of(Behaviour.values())));
+                    rng.oneOf(
+                            List.copyOf(
+                                    EnumSet.complementOf(
+                                            EnumSet.of(
+                                                    Behaviour.HOLDS_LEASE,
+                                                    Behaviour.STAYS_LOCKED)))));
         }
         missesEvents = true;
         int shards = 1 + seed % 3;
@@ -488,7 +494,7 @@ final class AccountingTest {
                 List.of("bid + bid", ModelService.WRITES.getFirst()), Behaviour.LOSES_UPDATE);
         assertThat(night(1, 6).account().of(Kind.RACE)).anyMatch(ListedExperiment::hasResult);
         Path lines = directory.resolve("search-1/tries.jsonl");
-        Files.writeString(lines, Files.readString(lines).replace(",\"formatVersion\":5", ""));
+        Files.writeString(lines, Files.readString(lines).replace(",\"formatVersion\":6", ""));
 
         Account resumed = night(1, 2).account();
 

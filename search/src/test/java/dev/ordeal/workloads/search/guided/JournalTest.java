@@ -85,7 +85,7 @@ final class JournalTest {
     @Test
     void aNewerVersionIsRefused() throws IOException {
         begin().close();
-        Files.writeString(directory.resolve("search/search.json"), "{\"formatVersion\": 6}");
+        Files.writeString(directory.resolve("search/search.json"), "{\"formatVersion\": 99}");
 
         assertThatThrownBy(this::resume).hasMessageContaining("a newer Ordeal");
     }

@@ -42,6 +42,10 @@ public final class ModelService {
         ELUSIVE,
         /// Loses an update, but a confirmation gets HTTP 429 unless it waits.
         RATE_LIMITED,
+        /// Refuses the retry, so that only a late one completes the work.
+        HOLDS_LEASE,
+        /// Refuses the late retry too.
+        STAYS_LOCKED,
         MISSED,
         ENDS_THE_TRY
     }
@@ -86,6 +90,8 @@ public final class ModelService {
                 confirms
                         && !with(tests, Behaviour.RATE_LIMITED).isEmpty()
                         && tests.getFirst().pauseNanos() < Duration.ofMinutes(1).toNanos();
+        boolean retriesLate =
+                episodes.stream().anyMatch(episode -> has(Purpose.LATE_RETRY, episode));
         List<PairResult> results = new ArrayList<>();
         tests.stream()
                 .collect(
@@ -98,7 +104,7 @@ public final class ModelService {
                                                 pair,
                                                 with(own, Behaviour.values()),
                                                 "it got different answers")
-                                        : result(pair, own, confirms)));
+                                        : result(pair, own, confirms, retriesLate)));
         return new SerialLesson(
                 "", results, Map.of(), Map.of(), Traces.OtherJobs.NONE, isThrottled);
     }
@@ -132,8 +138,26 @@ public final class ModelService {
                 false);
     }
 
-    private PairResult result(String pair, List<Episode> tests, boolean confirms) {
+    private PairResult result(
+            String pair, List<Episode> tests, boolean confirms, boolean retriesLate) {
         List<String> keys = with(tests, Behaviour.values());
+        List<String> refused = with(tests, Behaviour.HOLDS_LEASE, Behaviour.STAYS_LOCKED);
+        if (!refused.isEmpty()) {
+            boolean isCompleted = retriesLate && with(tests, Behaviour.STAYS_LOCKED).isEmpty();
+            return new PairResult(
+                    pair,
+                    keys,
+                    isCompleted ? keys : List.of(),
+                    List.of(),
+                    List.of(),
+                    isCompleted ? "" : "nothing was done",
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    refused);
+        }
         if (confirms && !with(tests, Behaviour.VARIES_IN_CONTROL).isEmpty()) {
             return new PairResult(
                     pair,
@@ -146,7 +170,8 @@ public final class ModelService {
                     List.of(),
                     List.of(),
                     List.of(),
-                    List.of("item/n"));
+                    List.of("item/n"),
+                    List.of());
         }
         List<String> lost =
                 confirms
@@ -178,6 +203,7 @@ public final class ModelService {
                         .filter(anomaly -> !anomaly.keys().isEmpty())
                         .toList(),
                 "",
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checker.serial.SerialCheck;
+import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -47,6 +48,7 @@ final class SerialSearchTest {
     /// The pairs of each, in their order.
     private final List<List<String>> confirmations = new ArrayList<>();
 
+    private List<Fault> faults = List.of();
     private EarlierSearches earlier = EarlierSearches.NONE;
 
     private void at(String pair, int write, Behaviour behaviour) {
@@ -58,7 +60,7 @@ final class SerialSearchTest {
         SerialSearch search =
                 new SerialSearch(
                         ModelService.describe(directory, List.of("like", "tag")),
-                        List.of(),
+                        faults,
                         pair -> true,
                         list,
                         List.of());
@@ -89,6 +91,22 @@ final class SerialSearchTest {
         assertThat(summary.notCompared())
                 .singleElement()
                 .matches(gap -> gap.name().equals(LIKES) && gap.why().contains("INSERT events"));
+    }
+
+    @Test
+    void aRefusedRetryIsSentAgainAfterItsLeaseButOnlyOnce() throws IOException {
+        faults = ModelService.describe(directory, List.of("like", "tag")).faults();
+        at("interrupted like", 0, Behaviour.HOLDS_LEASE);
+        at("interrupted tag", 0, Behaviour.STAYS_LOCKED);
+
+        SerialSummary summary = search();
+
+        assertThat(summary.passed()).contains("interrupted like");
+        assertThat(summary.notCompared())
+                .singleElement()
+                .matches(gap ->
+                        gap.name().equals("interrupted tag")
+                                && gap.why().equals("nothing was done"));
     }
 
     @Test
