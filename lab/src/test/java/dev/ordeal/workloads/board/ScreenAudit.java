@@ -533,7 +533,35 @@ final class ScreenAudit {
         lines.add("<node>: <text>", part -> isState(part[2], part[1], moment));
     }
 
+    /// A node that has a successor must be called a former leader, although its own record still has the role of leader.
     private boolean isState(String words, String node, long nanos) {
+        Statements forms = new Statements();
+        forms.add(
+                "former leader of term <n> that has not stepped down, succeeded by <node> in term <n>(.*)",
+                part ->
+                        isRecordedState("leader in term " + part[1] + part[4], node, nanos)
+                                && electionsAfter(part[1], nanos)
+                                        .anyMatch(event ->
+                                                has(event, "node", part[2])
+                                                        && has(event, "term", part[3])));
+        forms.add(
+                "leader in term <n>.*",
+                part ->
+                        isRecordedState(words, node, nanos)
+                                && electionsAfter(part[1], nanos).findAny().isEmpty());
+        forms.add("(?!leader|former).*", part -> isRecordedState(words, node, nanos));
+        return forms.isTrue(words);
+    }
+
+    /// The events with which nodes have become leaders of later terms by this time.
+    private Stream<JsonNode> electionsAfter(String term, long nanos) {
+        return run.events("role", "leader").stream()
+                .filter(event ->
+                        event.path("term").asLong() > Long.parseLong(term)
+                                && event.path("nanos").asLong() <= nanos);
+    }
+
+    private boolean isRecordedState(String words, String node, long nanos) {
         Statements forms = new Statements();
         // The record does not say when a node with a full disk gives up.
         forms.add(

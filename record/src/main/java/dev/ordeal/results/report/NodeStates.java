@@ -85,6 +85,16 @@ record NodeStates(ReportedRun run) {
                                 .thenComparingLong(Timeline.Leader::atNanos));
     }
 
+    /// Returns the other node that has become the leader of a later term by this time.
+    private Optional<Timeline.Leader> findSuccessor(String node, long term, long nanos) {
+        return findNewestLeader(nanos)
+                .filter(leader -> leader.term() > term && !node.equals(leader.leader()));
+    }
+
+    private static String describeSuccession(Timeline.Leader successor) {
+        return "succeeded by %s in term %s".formatted(successor.leader(), successor.term());
+    }
+
     State at(String node, long nanos) {
         NodeStreams streams =
                 run.nodesOrLogged().stream()
@@ -130,13 +140,23 @@ record NodeStates(ReportedRun run) {
                 applied != null
                         && applied.nanos() >= startedNanos
                         && applied.incarnation() == span.incarnation();
+        Applied appliedInThisLife = isOfThisLife ? applied : null;
+        Timeline.Leader successor =
+                node.equals(leader) ? findSuccessor(node, span.term(), nanos).orElse(null) : null;
+        if (successor != null) {
+            return new State(
+                    "former leader of term %s that has not stepped down, %s"
+                            .formatted(span.term(), describeSuccession(successor)),
+                    null,
+                    appliedInThisLife);
+        }
         return new State(
                 span.role()
                         + (leader == null || leader.equals(node) ? "" : " of " + leader)
                         + " in term "
                         + span.term(),
                 leader,
-                isOfThisLife ? applied : null);
+                appliedInThisLife);
     }
 
     private State logged(
@@ -174,13 +194,9 @@ record NodeStates(ReportedRun run) {
                         .reduce(applied == null ? 0 : applied.term(), Math::max);
         NodeEvent.Role role = lastRole(events).orElse(null);
         Timeline.Leader successor =
-                findNewestLeader(nanos)
-                        .filter(leader ->
-                                role != null
-                                        && role.leads()
-                                        && leader.term() > role.term()
-                                        && !node.equals(leader.leader()))
-                        .orElse(null);
+                role != null && role.leads()
+                        ? findSuccessor(node, role.term(), nanos).orElse(null)
+                        : null;
         if (role != null
                 && role.term() == term
                 && successor == null
@@ -194,9 +210,7 @@ record NodeStates(ReportedRun run) {
         if (role != null) {
             parts.add("former " + role.role() + " of term " + role.term());
             if (successor != null) {
-                parts.add(
-                        "succeeded by %s in term %s"
-                                .formatted(successor.leader(), successor.term()));
+                parts.add(describeSuccession(successor));
             }
         } else if (!elections().isEmpty()) {
             parts.add("not logged as leader");

@@ -503,9 +503,11 @@ public final class ReportedRun {
         if (logs != null) {
             notes.addAll(EncryptedLinks.notes(logs.directory()));
         }
-        // A system that records its own log is not one whose claim the user chooses.
+        // A system that records its own log is not one whose reads and claim the user describes.
         if (facts != null && nodes.isEmpty()) {
-            ClaimAdvice.of(facts.workload(), history, judgement).ifPresent(notes::add);
+            EmptyReads.describeIfAllAreEmpty(history, judgement)
+                    .or(() -> ClaimAdvice.of(facts.workload(), history, judgement))
+                    .ifPresent(notes::add);
         }
         // The simulated systems are ours, and their keys never expire.
         if (facts != null && !facts.cluster().equals("sim")) {

@@ -3,11 +3,7 @@ package dev.ordeal.results.report;
 import dev.ordeal.checker.AgedKeys;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.history.Operation;
-import dev.ordeal.checker.history.Outcome;
-import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
-import java.util.Collection;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -40,33 +36,20 @@ final class RetiredKeyAdvice {
         return judgement.violated().stream()
                 .flatMap(finding -> Findings.evidence(finding).stream())
                 .flatMap(piece -> piece.operations().stream())
-                .filter(advice::isEmptyRead)
+                .filter(index -> EmptyReads.isEmptyRead(history, index))
                 .limit(MAX_READS)
                 .flatMap(read -> advice.adviseOn(read).stream())
                 .findFirst();
-    }
-
-    private boolean isEmptyRead(int index) {
-        return isRead(index)
-                && history.outcome(index) == Outcome.OK
-                && history.operation(index).result() instanceof Result.Value(var value)
-                && (value == null
-                        || (value instanceof Collection<?> elements && elements.isEmpty())
-                        || (value instanceof Number number && number.longValue() == 0));
-    }
-
-    private boolean isRead(int index) {
-        return Operation.reads(history.f(index), history.argument(index));
     }
 
     private Optional<String> adviseOn(int read) {
         int lastChange = -1;
         int laterChanges = 0;
         for (int i = 0; i < history.size() && history.invokedNanos(i) < healNanos; i++) {
-            if (!isRead(i) && history.keyId(i) == history.keyId(read)) {
+            if (!EmptyReads.isRead(history, i) && history.keyId(i) == history.keyId(read)) {
                 lastChange = i;
                 laterChanges = 0;
-            } else if (!isRead(i)) {
+            } else if (!EmptyReads.isRead(history, i)) {
                 laterChanges++;
             }
         }

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Writes the record of a system that has only logs, and judges it. Times are in milliseconds.
 final class LoggedRun {
@@ -44,7 +45,7 @@ final class LoggedRun {
         history.put(at, ("{'time':" + at * MILLI + "," + fields + "}").replace('\'', '"'));
     }
 
-    void operation(long at, String node, String f, int value) {
+    void operation(long at, String node, String f, @Nullable Integer value) {
         String fields = "'process':%s,'f':'%s','key':'k','node':'%s',".formatted(at, f, node);
         event(at, fields + "'type':'invoke','value':" + (f.equals("read") ? null : value));
         event(at + 5, fields + "'type':'ok','value':" + value);

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The reports about a system that has only logs.
 @Tag("landing")
@@ -115,6 +116,24 @@ final class NodeReportTest {
                                 .contains("when n2 was last known to lead")
                                 .doesNotContain("when n1 was last known to lead"));
         assertShows(REGISTER, "former leader of term 1, succeeded by n2 in term 2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void readsThatNeverReturnAValueAreNotTakenForLag(boolean hasValue) throws IOException {
+        run.operation(100, "n1", "write", 7);
+        for (int i = 0; i < 6; i++) {
+            run.operation(200 + 10 * i, "n2", "read", null);
+        }
+        if (hasValue) {
+            run.operation(300, "n2", "read", 7);
+        }
+
+        String brief = run.report("virtual", REGISTER).brief();
+
+        assertThat(brief.contains("No read ever returned a value, although 6 came after"))
+                .isEqualTo(!hasValue);
+        assertThat(brief.contains("--claim stale-reads")).isEqualTo(hasValue);
     }
 
     @Test

@@ -104,7 +104,7 @@ final class StoryTest {
                         "    0.903 s  n2 recorded at index 2 in term 2: write x = v2",
                         "    0.950 s  #2, process 0 at n1: read x → v1 (ok at 0.951 s); v1 is from #0",
                         "    0.951 s  what each node believed:",
-                        "             n1: leader in term 1, knew index 2 (of term 1) to be committed",
+                        "             n1: former leader of term 1 that has not stepped down, succeeded by n2 in term 2, knew index 2 (of term 1) to be committed",
                         "             n2: leader in term 2, knew index 2 (of term 2) to be committed",
                         "             n3: follower of n2 in term 2, knew of nothing that is committed",
                         "VIOLATED: key x is not linearizable");
