@@ -57,12 +57,43 @@ static void give_back(long directory, const char *name, void *root_status) {
   each_entry(directory, name, give_back, root);
 }
 
+struct removal {
+  struct statx top;
+  long files;
+};
+
+// Deletes a tree. It follows no link, and leaves a mount as it is, with the directories that lead to it.
+static void remove_tree(long directory, const char *name, void *context) {
+  struct removal *removal = context;
+  struct statx status;
+  if (status_of(directory, name, &status) < 0 || status.stx_attributes & STATX_ATTR_MOUNT_ROOT) return;
+  if (!S_ISDIR(status.stx_mode)) {
+    if (checked("unlink", sys(unlinkat, directory, name, 0)) == 0) removal->files++;
+  } else if (status.stx_dev_major == removal->top.stx_dev_major && status.stx_dev_minor == removal->top.stx_dev_minor) {
+    each_entry(directory, name, remove_tree, removal);
+    sys(unlinkat, directory, name, AT_REMOVEDIR);
+  }
+}
+
+static long empty_directory(const char *path) {
+  struct removal removal = {.files = 0};
+  if (checked("statx", status_of(AT_FDCWD, path, &removal.top)) < 0) return 0;
+  if (!S_ISDIR(removal.top.stx_mode)) return fail("it is no directory of the run"), 0;
+  // A file system may skip entries if others are deleted while it lists them.
+  for (long before = -1; before < removal.files && !failure[0];) {
+    before = removal.files;
+    each_entry(AT_FDCWD, path, remove_tree, &removal);
+  }
+  return removal.files;
+}
+
 // Paths are relative to the root, and are the rest of the line.
 //
 //   list DIRECTORY     its regular files, each as NAME:SIZE:MODIFIED with the name in hexadecimal
 //   read OFFSET FILE   the next bytes in hexadecimal; none at its end, or if it is missing
 //   exists PATH        1 or 0
 //   remove FILE
+//   empty DIRECTORY    deletes everything in it; the number of files
 //   open               lets every user write to the root
 //   give-back          gives all files to the owner of the root
 //   monotonic          this machine's CLOCK_MONOTONIC
@@ -79,6 +110,8 @@ const char *serve_files(const char *verb, const char *arguments) {
   } else if (equals(verb, "remove")) {
     long removed = sys(unlinkat, AT_FDCWD, arguments, 0);
     if (removed != -ENOENT) checked("unlink", removed);
+  } else if (equals(verb, "empty")) {
+    append(format("%d", empty_directory(arguments)));
   } else if (equals(verb, "open")) {
     checked("chmod", sys(fchmodat, AT_FDCWD, ".", 0777));
   } else if (equals(verb, "give-back")) {

@@ -4,6 +4,9 @@
 
 #define ALL_LOST 1000000
 
+// In place of a number of lost packets: all are lost, and the sender is told that there is no route to the host.
+#define UNREACHABLE (2 * ALL_LOST)
+
 // For IPv4 and IPv6.
 static long raw_sockets[2] = {-1, -1};
 
@@ -11,7 +14,7 @@ static struct link {
   struct address address;
   uint32_t scope;    // The device of a link-local address; otherwise 0.
   uint32_t device;   // Of the direct way.
-  long delay, lost;  // Nanoseconds, and packets in a million.
+  long delay, lost;  // Nanoseconds, and packets in a million or UNREACHABLE.
   int is_wanted;
 } links[MAX_ADDRESSES];
 static long link_count;
@@ -100,6 +103,33 @@ static void enqueue(struct packet *packet) {
   if (!packet->next) last = packet;
 }
 
+static void put_checksum(unsigned char *to, const unsigned char *bytes, long size, long sum) {
+  for (long i = 0; i < size; i++) sum += i % 2 ? bytes[i] : bytes[i] << 8;
+  while (sum >> 16) sum = (sum & 0xffff) + (sum >> 16);
+  to[0] = (unsigned char)(~sum >> 8), to[1] = (unsigned char)~sum;
+}
+
+// Answers a packet with "host unreachable" (RFC 792) or "address unreachable" (RFC 4443), as if from its destination.
+static void reject(const struct packet *packet, int is_version_6) {
+  unsigned char reply[256] = {0};
+  long header = is_version_6 ? 40 : 20, address = is_version_6 ? 16 : 4, source = header - 2 * address;
+  long quoted = packet->size < 128 ? packet->size : 128, size = header + 8 + quoted;
+  memcpy(reply + source, packet->bytes + source + address, (size_t)address);
+  memcpy(reply + source + address, packet->bytes + source, (size_t)address);
+  memcpy(reply + header + 8, packet->bytes, (size_t)quoted);
+  if (is_version_6) {
+    reply[0] = 0x60, reply[5] = (unsigned char)(size - header), reply[6] = IPPROTO_ICMPV6, reply[7] = 64;
+    reply[header] = 1, reply[header + 1] = 3;
+    put_checksum(reply + header + 2, reply + source, size - source, size - header + IPPROTO_ICMPV6);
+  } else {
+    reply[0] = 0x45, reply[3] = (unsigned char)size, reply[8] = 64, reply[9] = IPPROTO_ICMP;
+    put_checksum(reply + 10, reply, header, 0);
+    reply[header] = 3, reply[header + 1] = 1;
+    put_checksum(reply + header + 2, reply + header, size - header, 0);
+  }
+  sys(write, tun, reply, size);
+}
+
 // While all buffers are in use, packets are lost, as in a full queue of a router.
 static void read_packets(void) {
   static struct packet overflow;
@@ -109,6 +139,7 @@ static void read_packets(void) {
     packet->size = sys(read, tun, packet->bytes, sizeof packet->bytes);
     if (packet->size <= 0) return;
     struct link *link = find_link(destination_of(packet->bytes), 0);
+    if (link && link->lost == UNREACHABLE) reject(packet, is_ipv6(&link->address));
     if (!link || packet == &overflow || random_below(ALL_LOST) < link->lost) continue;
     unused = packet->next;
     packet->due = nanos(CLOCK_MONOTONIC) + link->delay;

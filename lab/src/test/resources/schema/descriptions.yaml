@@ -9,6 +9,11 @@ docker: {packages: [nodejs]}
 client: [client]
 claims: {register: linearizable, queue: unordered, bank: serializable, list-append: serializable}
 log: {failures: [corrupt]}
+faults:
+  every-step:
+    at: follower
+    do: [{at: leader, run: [list]}, {http: POST /drain}, {cut: target, from: other}, {reconnect: target}, {pause: all}, {resume: all}, {wait: 1s}]
+    undo: [{leave: target}, {stop: target}, {kill: others}, {wipe: target}, {start: others}, {join: target}]
 invariants: {one-leader: {one_value: 'leads in term (\d+)'}}
 ---
 ports: {client: 8000}
@@ -33,6 +38,7 @@ claims: {register: linearizable}
 compose: {file: compose.yaml, nodes: [api], client_ports: {api: 8001}}
 ports: {client: 8000}
 tests: {load: [pytest], unknown: 75, parallel: 2, rate: 2}
+faults: {flush: {do: [flush]}}
 ---
 services:
   api: {start: [api], count: 2}

@@ -4,6 +4,7 @@ import dev.ordeal.checker.FaultPeriods.Period;
 import dev.ordeal.checker.commit.ElectionRules;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
+import dev.ordeal.checker.history.DataLoss;
 import dev.ordeal.checker.history.NemesisEvent;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,11 +24,13 @@ final class LoggedDurability implements ElectionRules.Durability {
     private record Life(String node, int incarnation) {}
 
     private final FaultPeriods faults;
+    private final Set<Integer> wipingStrikes;
     private final long originNanos;
     private final Map<Life, Long> endNanos = new HashMap<>();
 
     LoggedDurability(RunRecord run) {
         faults = new FaultPeriods(run.history());
+        wipingStrikes = DataLoss.strikesIn(run.history());
         originNanos = run.expectations().originNanos();
         for (NodeStreams node : run.logged()) {
             for (NodeEvent event : node.events()) {
@@ -54,7 +57,8 @@ final class LoggedDurability implements ElectionRules.Durability {
                         .toList();
         for (Period period : later) {
             NemesisEvent.FaultRef fault = period.fault().fault();
-            if (ERASING.contains(fault.kind())
+            if (wipingStrikes.contains(fault.id())
+                    || ERASING.contains(fault.kind())
                     || ERASING.contains(fault.kind() + ":" + fault.variant())) {
                 return false;
             }

@@ -276,7 +276,8 @@ public final class SystemOrdeal {
                 Faults.parse(
                         faults,
                         fault -> nodes.whyUnsupported(fault).isEmpty(),
-                        system.services(system.usualNodes()));
+                        system.services(system.usualNodes()),
+                        Faults.ownOf(system));
         for (Fault fault : possible) {
             nodes.whyUnsupported(fault)
                     .ifPresent(why -> {

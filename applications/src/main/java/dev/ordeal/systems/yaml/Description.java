@@ -3,6 +3,7 @@ package dev.ordeal.systems.yaml;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.outside.OutsideServices;
+import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.nemesis.system.LogRules;
@@ -72,6 +73,7 @@ final class Description {
     final Promises promises;
     final RunKeys run;
     final List<ServiceReader.Chore> chores;
+    final List<FaultDefinition> faults;
     final ChecksSection checks;
     final @Nullable DatabaseSection database;
     final @Nullable DescribedImage image;
@@ -128,6 +130,7 @@ final class Description {
             led = composed.called();
             formation = null;
             chores = reader.chores();
+            faults = reader.faults(composed.called());
         } else if (all.section("services").isPresent()) {
             NamedServices named = new NamedServices(all, commands, identities);
             attached = null;
@@ -138,6 +141,7 @@ final class Description {
             led = List.of(named.led);
             formation = null;
             chores = named.chores;
+            faults = named.faults;
         } else {
             ServiceReader reader = new ServiceReader(all, all, "", commands);
             attached = foreignNodes(reader.ports).orElse(null);
@@ -154,6 +158,7 @@ final class Description {
             formation =
                     attached == null ? Formation.read(all, reader, commands).orElse(null) : null;
             chores = reader.chores();
+            faults = reader.faults(List.of()).stream().map(this::amongNumberedNodes).toList();
         }
         database = DatabaseSection.read(all, described, attached, composed).orElse(null);
         services =
@@ -175,7 +180,19 @@ final class Description {
                 all.problem("chores", "chores: there is no service \"" + chore.service() + "\"");
             }
         }
-        promises = Promises.read(all, this::mayBeService);
+        for (FaultDefinition fault : faults) {
+            if (composed != null && !fault.services().stream().allMatch(this::mayBeService)) {
+                all.problem(
+                        "faults",
+                        "faults.%s: there is no service \"%s\""
+                                .formatted(fault.name(), fault.services().getFirst()));
+            }
+        }
+        promises =
+                Promises.read(
+                        all,
+                        this::mayBeService,
+                        faults.stream().map(FaultDefinition::name).toList());
         leaderLines =
                 leaders != null || !typedLeaderLines.isEmpty()
                         ? typedLeaderLines
@@ -185,6 +202,25 @@ final class Description {
                                 .toList();
         checkFormation();
         all.nothingElse();
+    }
+
+    /// On an engine, the containers of a compose project are called n1, n2, …. This replaces the fault's service by those names.
+    private FaultDefinition amongNumberedNodes(FaultDefinition fault) {
+        if (fault.services().isEmpty() || !(attached instanceof ComposedNodes containers)) {
+            return fault;
+        }
+        List<String> names =
+                NodeId.first(containers.count()).stream()
+                        .filter(node -> fault.services().contains(containers.service(node)))
+                        .map(NodeId::name)
+                        .toList();
+        return new FaultDefinition(
+                fault.name(),
+                fault.at(),
+                fault.steps(),
+                fault.probe(),
+                fault.undo(),
+                names.isEmpty() ? fault.services() : names);
     }
 
     private void checkFormation() {

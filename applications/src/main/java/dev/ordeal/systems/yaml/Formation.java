@@ -128,6 +128,12 @@ final class Formation {
         List<Template> arguments =
                 node.firstStart() || part.atEveryStart ? part.arguments : List.of();
         NodeId contact = part.atEveryStart ? first : Objects.requireNonNullElse(leader, first);
+        return template.withArguments(node, fillArguments(arguments, node, contact))
+                .after(joinsInTurn() ? node.members().headSet(node.id()) : Set.of());
+    }
+
+    /// Fills the arguments of a node that contacts another one, which is `{leader:PORT}` in them.
+    static List<String> fillArguments(List<Template> arguments, Placement node, NodeId contact) {
         Placement ofContact =
                 new Placement(
                         contact,
@@ -138,8 +144,11 @@ final class Formation {
                         null,
                         false,
                         false);
-        return template.withArguments(node, Template.command(arguments, node, ofContact))
-                .after(joinsInTurn() ? node.members().headSet(node.id()) : Set.of());
+        return Template.command(arguments, node, ofContact);
+    }
+
+    List<Template> joinArguments() {
+        return join.arguments;
     }
 
     /// Bootstraps the first node, or joins the one that was started last.

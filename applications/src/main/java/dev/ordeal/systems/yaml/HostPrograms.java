@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// Finds the commands and URLs of a description that run on the user's machine and may connect to a fixed port there.
 final class HostPrograms {
     private static final List<String> KEYS =
-            List.of("client", "tests", "checks", "ready", "leader", "members", "chores");
+            List.of("client", "tests", "checks", "ready", "leader", "members", "chores", "faults");
     private static final long MAX_FILE_BYTES = 1 << 20;
 
     private HostPrograms() {}

@@ -58,6 +58,13 @@ final class KeyExamples {
             settings: {SNAPSHOT_ENTRIES: [10000, 100, 5]}
             settings.NAME: [10000, 100, 5]
             chores: {compact: [sh, compact.sh, "{listen:client}"]}
+            faults: {failover: {at: leader, do: [kill, {at: other, run: [sh, promote.sh]}]}}
+            faults.NAME: {at: leader, do: [kill, {at: other, run: [sh, promote.sh]}]}
+            faults.NAME.do: [kill, wipe]
+            faultstep.run: [sh, compact.sh, "{listen:client}"]
+            faultstep.keep: {member: /id}
+            faultstep.headers: {Authorization: Bearer secret}
+            members.args: [--join, "{leader:peer}"]
             tolerates: {power: false, clock: true}
             invariants: {one-leader: {one_value: 'leads in term (\\d+)'}}
             invariants.NAME: {one_value: 'leads in term (\\d+)'}
@@ -151,6 +158,8 @@ final class KeyExamples {
                 .replaceFirst("^(bootstrap|join)\\.steps\\.\\d+$", "formation.step")
                 .replaceFirst("^(bootstrap|join)\\.(steps\\.\\d+\\.)?", "formation.")
                 .replaceFirst("^(services|operations)\\.[^.]+\\.", "")
+                .replaceFirst("^faults\\.[^.]+\\.(do|undo|probe)\\.\\d+\\.", "faultstep.")
+                .replaceFirst("^faults\\.[^.]+", "faults.NAME")
                 .replaceFirst("^steps\\.\\d+", "step")
                 .replaceFirst("^(step|http)\\.(?!http$)", "")
                 .replaceFirst("^operations\\..+", "operations.order")

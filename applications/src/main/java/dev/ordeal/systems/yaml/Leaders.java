@@ -56,8 +56,13 @@ final class Leaders {
 
     /// @param list asks the leader; its answer contains the names or the addresses of all members
     /// @param transfer the command that makes a member the leader; empty: there is none
+    /// @param joinArguments those with which a replaced node starts; empty: those of `join`
     record Members(
-            Question list, List<Template> add, List<Template> remove, List<Template> transfer) {}
+            Question list,
+            List<Template> add,
+            List<Template> remove,
+            List<Template> transfer,
+            List<Template> joinArguments) {}
 
     /// @param members null: they cannot be changed
     Leaders(
@@ -196,6 +201,10 @@ final class Leaders {
 
     boolean changeMembers() {
         return members != null;
+    }
+
+    List<Template> joinArguments() {
+        return members == null ? List.of() : members.joinArguments;
     }
 
     boolean transfers() {

@@ -1,6 +1,7 @@
 package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ final class NamedServices {
                     "ready",
                     "leader",
                     "chores",
+                    "faults",
                     "stop_signal",
                     "stop_grace_period",
                     "data_files");
@@ -36,6 +38,7 @@ final class NamedServices {
     private final Map<String, Section> sections = new LinkedHashMap<>();
     final List<ServiceDescription> all = new ArrayList<>();
     final List<ServiceReader.Chore> chores = new ArrayList<>();
+    final List<FaultDefinition> faults = new ArrayList<>();
 
     /// Null: no service has `leader`.
     @Nullable Leaders leaders;
@@ -104,6 +107,15 @@ final class NamedServices {
                     led = name;
                 });
         chores.addAll(reader.chores());
+        for (FaultDefinition fault : reader.faults(List.of())) {
+            if (faults.stream().anyMatch(other -> other.name().equals(fault.name()))) {
+                service.problem(
+                        "faults",
+                        "another service also has a fault \"%s\": rename one of them"
+                                .formatted(fault.name()));
+            }
+            faults.add(fault);
+        }
         service.nothingElse();
         whyNotNamed(name, services.keys()).ifPresent(why -> services.problem(name, why));
     }

@@ -28,9 +28,10 @@ import java.util.stream.Stream;
 
 /// The keys `tolerates` and `invariants`: which faults a system bears, and what its logs never show.
 record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
-    static Promises read(Section file, Predicate<String> isService) {
+    /// @param ownFaults the names of the faults that the file defines
+    static Promises read(Section file, Predicate<String> isService, List<String> ownFaults) {
         Map<String, Boolean> tolerates =
-                file.map("tolerates", (map, fault) -> tolerance(map, fault, isService));
+                file.map("tolerates", (map, fault) -> tolerance(map, fault, isService, ownFaults));
         Set<LogInvariant.Rule> rules = EnumSet.noneOf(LogInvariant.Rule.class);
         return new Promises(
                 tolerates,
@@ -42,7 +43,8 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
                         .toList());
     }
 
-    private static boolean tolerance(Section map, String name, Predicate<String> isService) {
+    private static boolean tolerance(
+            Section map, String name, Predicate<String> isService, List<String> ownFaults) {
         Set<String> kinds = new LinkedHashSet<>(List.of(Explorable.FIRST_START));
         Set<String> narrower = new LinkedHashSet<>();
         Stream.of(Faults.all(), Faults.ofSearch(), OutsideFault.all())
@@ -51,6 +53,7 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
                     kinds.add(fault.kind());
                     narrower.add(fault.kind() + ":" + fault.variant());
                 });
+        kinds.addAll(ownFaults);
         String[] parts = name.split(":", 2);
         boolean isAtService =
                 parts.length > 1

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -267,6 +270,57 @@ public final class Section {
                                     KeyExamples.advise("write", path(key))));
         }
         return sections;
+    }
+
+    /// Reads a list of maps, of which some may be abbreviated; empty if it is missing. A word stands for the map `{WORD: wordValue}`, and
+    /// a list for `{listKey: LIST}`.
+    ///
+    /// @param isOneList whether a list of these words is a single element, and not a list of them
+    List<Section> abbreviatedSections(
+            String key, String wordValue, String listKey, Predicate<List<String>> isOneList) {
+        Node value = get(key).orElse(null);
+        if (value == null) {
+            return List.of();
+        }
+        List<Node> elements = List.of(value);
+        if (value instanceof SequenceNode list) {
+            List<String> words =
+                    list.getValue().stream()
+                            .filter(ScalarNode.class::isInstance)
+                            .map(word -> ((ScalarNode) word).getValue())
+                            .toList();
+            if (words.isEmpty()
+                    || words.size() < list.getValue().size()
+                    || !isOneList.test(words)) {
+                elements = list.getValue();
+            }
+        }
+        List<Section> sections = new ArrayList<>();
+        for (Node element : elements) {
+            Node map =
+                    switch (element) {
+                        case ScalarNode word -> mapOf(word, textAt(word, wordValue));
+                        case SequenceNode list -> mapOf(textAt(list, listKey), list);
+                        default -> element;
+                    };
+            sections.add(new Section(file, map, path(key) + "." + (sections.size() + 1)));
+        }
+        return sections;
+    }
+
+    private static Node textAt(Node place, String text) {
+        return new ScalarNode(
+                Tag.STR, true, text, ScalarStyle.PLAIN, place.getStartMark(), place.getEndMark());
+    }
+
+    private static Node mapOf(Node key, Node value) {
+        return new MappingNode(
+                Tag.MAP,
+                true,
+                List.of(new NodeTuple(key, value)),
+                FlowStyle.FLOW,
+                key.getStartMark(),
+                key.getEndMark());
     }
 
     Optional<Boolean> flag(String key) {

@@ -1,5 +1,6 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.LinkRouting;
@@ -37,7 +38,7 @@ final class ServiceReader {
     private final UserCommands commands;
     private final Path here;
     final List<Port> ports;
-    private final List<String> portNames;
+    final List<String> portNames;
 
     /// The `Host` that clients send to this service; empty: its address.
     private final String host;
@@ -73,7 +74,7 @@ final class ServiceReader {
     LaunchTemplate launch(Map<String, Template> shared) {
         List<String> words = new ArrayList<>(service.optionalTexts("start").orElse(List.of()));
         int argumentsAt = words.size();
-        if ((service.has("bootstrap") || service.has("join"))
+        if (Stream.of("bootstrap", "join", "faults", "members").anyMatch(service::has)
                 && words.contains(Formation.ARGUMENTS)) {
             argumentsAt = words.indexOf(Formation.ARGUMENTS);
             words.remove(argumentsAt);
@@ -228,6 +229,21 @@ final class ServiceReader {
         return List.copyOf(service.map("chores", this::chore).values());
     }
 
+    /// @param defaultServices those in which a fault strikes that names none
+    List<FaultDefinition> faults(List<String> defaultServices) {
+        FaultReader reader = new FaultReader(portNames, commands, this::beside);
+        return List.copyOf(
+                service.map(
+                                "faults",
+                                (faults, fault) ->
+                                        reader.read(
+                                                faults,
+                                                fault,
+                                                name.isEmpty() ? defaultServices : List.of(name),
+                                                /* mayNameService= */ service.has("compose")))
+                        .values());
+    }
+
     /// Beside `compose`, the key may be `NAME:SERVICE`.
     private Chore chore(Section chores, String key) {
         String[] parts = key.split(":", name.isEmpty() && service.has("compose") ? 2 : 1);
@@ -334,7 +350,12 @@ final class ServiceReader {
                         question(members, "list").orElse(new Question(false, List.of(), commands)),
                         command(members, "add", members.texts("add"), true),
                         command(members, "remove", members.texts("remove"), true),
-                        command(members, "transfer", transfer, true));
+                        command(members, "transfer", transfer, true),
+                        command(
+                                members,
+                                "args",
+                                members.optionalTexts("args").orElse(List.of()),
+                                true));
         members.nothingElse();
         return read;
     }

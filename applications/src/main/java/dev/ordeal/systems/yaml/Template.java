@@ -103,7 +103,7 @@ final class Template {
     }
 
     /// The place of the brace that closes the one at `begin`.
-    private int end(String format, int begin) {
+    static int end(String format, int begin) {
         int open = 0;
         for (int at = begin; at < format.length(); at++) {
             if (format.startsWith("{{", at)) {
@@ -115,7 +115,7 @@ final class Template {
             }
         }
         throw new IllegalArgumentException(
-                "a { without its } in \"" + text + "\": add it, or write {{");
+                "a { without its } in \"" + format + "\": add it, or write {{");
     }
 
     String text() {

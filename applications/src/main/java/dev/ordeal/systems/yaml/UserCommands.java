@@ -52,6 +52,10 @@ final class UserCommands {
     Shell.Exit onNode(NodeId node, List<String> command, Duration limit) throws IOException {
         Shells cluster = shells;
         Shell shell = cluster == null ? LocalShell.PLAIN : cluster.shell(node);
+        return inShell(shell, command, limit);
+    }
+
+    Shell.Exit inShell(Shell shell, List<String> command, Duration limit) throws IOException {
         return shell.run(new Shell.Job(command, exported, here), limit);
     }
 

@@ -16,9 +16,11 @@ import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.DataFiles;
+import dev.ordeal.nemesis.system.DefinesFaults;
 import dev.ordeal.nemesis.system.DescribedRequests;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.FormsCluster;
 import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.HttpStatuses;
@@ -71,6 +73,7 @@ class YamlSystem extends DescribedSystem
                 HttpStatuses,
                 ContainerImage,
                 DataFiles,
+                DefinesFaults,
                 Explorable,
                 CallsOutside,
                 RunPreferences,
@@ -145,6 +148,27 @@ class YamlSystem extends DescribedSystem
                         .filter(other -> service.after().contains(usual.of(other).name()))
                         .collect(Collectors.toSet());
         return description.commands.settings.addTo(service.launch().apply(node).after(awaited));
+    }
+
+    @Override
+    public Launch launchWithArguments(Placement node, List<String> arguments) {
+        return service(node.id()).launch() instanceof LaunchTemplate template
+                ? description.commands.settings.addTo(template.withArguments(node, arguments))
+                : super.launchWithArguments(node, arguments);
+    }
+
+    /// For [Membership], which systems have whose description has `members`.
+    public Launch launchToJoin(Placement node, NodeId leader) {
+        List<Template> arguments = leaders().joinArguments();
+        if (arguments.isEmpty() && description.formation != null) {
+            arguments = description.formation.joinArguments();
+        }
+        return launchWithArguments(node, Formation.fillArguments(arguments, node, leader));
+    }
+
+    @Override
+    public List<FaultDefinition> faults() {
+        return description.faults;
     }
 
     @Override

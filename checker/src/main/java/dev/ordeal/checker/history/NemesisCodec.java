@@ -60,6 +60,10 @@ public final class NemesisCodec {
         String sentence = fields.text("sentence");
         String reason = fields.text("reason");
         List<String> nodes = fields.texts("nodes");
+        // A fault that a user has defined may have the name of another event.
+        if (fields.has("strike") && !fields.text(VARIANT).isEmpty()) {
+            return fault(time, f, fields, nodes);
+        }
         return switch (f) {
             case PHASE -> {
                 RunPhase phase = RunPhase.named(fields.text(PHASE)).orElse(null);

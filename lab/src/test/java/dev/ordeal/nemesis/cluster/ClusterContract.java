@@ -155,6 +155,7 @@ public abstract class ClusterContract extends NodeLifeContract {
         return Faults.all().stream()
                 .filter(this::canBeDoneToRealNodes)
                 .filter(fault -> !fault.needs().contains(Control.DAMAGE_FILES))
+                .filter(fault -> !fault.needs().contains(Control.REPLACE_DISK))
                 .filter(fault -> !fault.equals(FLIP) && !fault.equals(DUPLICATE))
                 .filter(fault -> Boolean.getBoolean("ordeal.nightly") || asked.add(verb(fault)))
                 .toList();
@@ -182,6 +183,8 @@ public abstract class ClusterContract extends NodeLifeContract {
                         Control.DAMAGE_DISK,
                         Control.DAMAGE_FILES,
                         Control.MEMBERSHIP,
+                        Control.REPLACE_DISK,
+                        Control.STEPS,
                         Control.ELECTION_TIMEOUT,
                         Control.REPEAT);
         if (clocks()) {

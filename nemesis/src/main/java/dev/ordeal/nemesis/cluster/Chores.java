@@ -42,7 +42,7 @@ final class Chores {
     }
 
     /// Long output keeps its beginning and its end.
-    private static String oneLine(String output) {
+    static String oneLine(String output) {
         String line = output.strip().replaceAll("\\s+", " ");
         return line.codePointCount(0, line.length()) <= MAX_OUTPUT
                 ? line

@@ -208,6 +208,12 @@ public interface Cluster extends AutoCloseable {
         return new CompletableFuture<>();
     }
 
+    /// Completes with a sentence, on the scheduler's thread, if a step of a defined fault fails. The run should end then.
+    @Internal
+    default CompletableFuture<String> failedStep() {
+        return new CompletableFuture<>();
+    }
+
     /// As [dev.ordeal.nemesis.system.HttpStatuses#turnedAway]; 0 for other systems.
     default long turnedAway() {
         return 0;

@@ -62,6 +62,7 @@ public record DesiredState(
                                         && desired.unwritable.add(call.node());
                         case Injection.AtOutside outside -> false;
                         case Injection.Maintained chore -> false;
+                        case Injection.Steps steps -> false;
                         case Injection.ClockSkew wrong -> desired.skewed.addAll(wrong.nodes());
                         case Injection.Reconfigured reconfigured -> false;
                         case Injection.Storm(var nodes) -> desired.inElectionStorm.addAll(nodes);

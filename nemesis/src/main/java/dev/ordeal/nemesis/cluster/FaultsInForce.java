@@ -33,6 +33,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The injections in force on real nodes. Whenever they change, every node and link is brought into the state that all of them require, so
 /// they may overlap in any order. Called on the scheduler's thread.
@@ -73,6 +74,8 @@ final class FaultsInForce {
     private final Chores chores;
     private final Outages outages;
     private final NodeStops stops;
+    private final StepTurns stepTurns = new StepTurns();
+    private final DefinedFaults defined;
     private final Set<Injection> injections = new LinkedHashSet<>();
 
     /// Whether the links of each flapping injection are down at the moment.
@@ -114,6 +117,17 @@ final class FaultsInForce {
         this.chores = new Chores(Explorable.of(spec.system()), host, workers);
         this.outages = new Outages(CallsOutside.of(spec.system()));
         this.stops = new NodeStops(spec, host, workers, lives);
+        this.defined =
+                new DefinedFaults(
+                        new StepRun.Tools(
+                                spec,
+                                host,
+                                workers,
+                                watch,
+                                lives,
+                                stops,
+                                () -> recovering(change())),
+                        stepTurns);
         this.repeats = new Repeats(scheduler, random.split());
     }
 
@@ -121,8 +135,22 @@ final class FaultsInForce {
         return repeats;
     }
 
+    /// See [Cluster#failedStep].
+    CompletableFuture<String> failedStep() {
+        return defined.failure;
+    }
+
+    /// The injections in force, and the nodes and links that the steps of a defined fault hold.
+    private List<Injection> withHeld() {
+        return Stream.concat(injections.stream(), defined.held().stream()).toList();
+    }
+
     CompletableFuture<Void> strike(Injection injection) {
-        CompletableFuture<Void> struck = afterRecovery(() -> inject(injection));
+        if (DefinedFaults.hasSteps(injection)) {
+            return defined.strike(injection);
+        }
+        CompletableFuture<Void> struck =
+                stepTurns.strike(injection, () -> afterRecovery(() -> inject(injection)));
         striking.put(injection, struck);
         return struck.whenComplete((done, failure) -> striking.remove(injection, struck));
     }
@@ -226,6 +254,9 @@ final class FaultsInForce {
     }
 
     CompletableFuture<Void> heal(Injection injection) {
+        if (DefinedFaults.hasSteps(injection)) {
+            return defined.heal(injection);
+        }
         CompletableFuture<Void> struck = striking.remove(injection);
         if (struck != null && !injections.contains(injection)) {
             return struck.exceptionally(failure -> null).thenCompose(done -> heal(injection));
@@ -233,6 +264,10 @@ final class FaultsInForce {
         if (injection instanceof Injection.Stopped stop && !stops.outcome(stop).isDone()) {
             return stops.over(stop).thenCompose(down -> heal(stop));
         }
+        return stepTurns.heal(injection, () -> lift(injection));
+    }
+
+    private CompletableFuture<Void> lift(Injection injection) {
         injections.remove(injection);
         flapping.remove(injection);
         if (hitsSingleMessages(injection)) {
@@ -295,7 +330,7 @@ final class FaultsInForce {
     /// serve.
     CompletableFuture<Void> change(Workers.Task first) {
         List<NodeId> nodes = reachable();
-        DesiredState desired = DesiredState.of(injections);
+        DesiredState desired = DesiredState.of(withHeld());
         LinkTrouble trouble = LinkTrouble.of(injections);
         Map<NodeId, Long> slowSyncs = DiskFaults.slowSyncs(injections);
         repeats.share(trouble.repeated());
@@ -337,12 +372,15 @@ final class FaultsInForce {
 
     private CompletableFuture<List<NodeLives.Start>> reachLives() {
         List<NodeId> nodes = reachable();
-        DesiredState desired = DesiredState.of(injections);
+        DesiredState desired = DesiredState.of(withHeld());
         return workers.changeWithResult(() -> lives.reach(nodes, desired));
     }
 
     /// A node that is starting would look like a fault that was not lifted.
     CompletableFuture<ProbeResult> probe(Injection injection, boolean expectEffect) {
+        if (DefinedFaults.hasSteps(injection)) {
+            return defined.probe(injection, expectEffect);
+        }
         return expectEffect
                 ? probeNow(injection, true)
                 : afterRecovery(() -> probeNow(injection, false));
@@ -373,7 +411,7 @@ final class FaultsInForce {
                     new ProbeResult(true, state(injection, expectEffect)));
         }
         LinkTrouble trouble = LinkTrouble.of(injections);
-        DesiredState desired = DesiredState.expected(injections, injection, expectEffect);
+        DesiredState desired = DesiredState.expected(withHeld(), injection, expectEffect);
         desired.killed().addAll(cluster.lost());
         Prober prober = new Prober(spec.system(), host, desired);
         return switch (injection) {
@@ -420,6 +458,7 @@ final class FaultsInForce {
             }
             case Injection.AtOutside outside -> outages.probe(outside, expectEffect);
             case Injection.Maintained chore -> chores.probe(chore, expectEffect);
+            case Injection.Steps steps -> defined.probe(steps, expectEffect);
             case Injection.Storm(var nodes) ->
                     workers.ask(() -> Prober.atEach(nodes, prober::timeouts));
         };
@@ -494,12 +533,14 @@ final class FaultsInForce {
         public Collection<NodeId> expected() {
             // Its caller decides whether a node that joined later becomes a member.
             Set<NodeId> lost = cluster.lost();
-            return spec.ids().stream().filter(node -> !lost.contains(node)).toList();
+            return spec.ids().stream()
+                    .filter(node -> !lost.contains(node) && !defined.targets().contains(node))
+                    .toList();
         }
 
         @Override
         public boolean mayRemove() {
-            return !flips;
+            return !flips && defined.targets().isEmpty();
         }
     }
 }

@@ -446,6 +446,11 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
+    public CompletableFuture<String> failedStep() {
+        return faults.failedStep();
+    }
+
+    @Override
     public CompletableFuture<Void> lookAtNodes() {
         List<NodeId> running = nodes().stream().filter(lives::isRunning).toList();
         return workers.await(() -> {

@@ -55,8 +55,10 @@ record LiveControls(TestedSystem system, NodeHost host) {
             case CLOCK, WALL_CLOCK -> host.whyNot(Control.CLOCK);
             case REPLACE_DISK ->
                     Optional.of(
-                            "real nodes keep their disks when they are removed, so use membership:remove-one"
-                                    + OR_SIMULATE);
+                                    "Ordeal wipes only the directory {data} of nodes that it starts with start, and not attached nodes or the volumes of a compose project")
+                            .filter(why ->
+                                    system instanceof Attached || system instanceof FromImages);
+            case STEPS -> Optional.empty();
             case MEMBERSHIP -> lacking(Membership.class, "have an API for it that Ordeal supports");
             case ELECTION_TIMEOUT ->
                     lacking(ElectionTimeouts.class, "let their election timeouts be set");

@@ -61,6 +61,11 @@ final class LogInvariants {
         return found;
     }
 
+    /// Forgets the values of one node that must not fall.
+    synchronized void forget(NodeId node) {
+        seenByKey.keySet().removeIf(key -> key.get(1).equals(node.name()));
+    }
+
     private static boolean contradict(LogInvariant.Rule rule, String earlier, String later) {
         return rule == LogInvariant.Rule.ONE_VALUE
                 ? !earlier.equals(later)

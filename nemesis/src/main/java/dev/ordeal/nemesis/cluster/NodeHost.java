@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.cluster;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.nemesis.system.Shells;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Runs the nodes of a [LiveCluster], and injects faults into them and their links. Methods block until their effect is complete. Calls
 /// about the same node never overlap, nor do calls about links; [#life(NodeId)] may be called at any time.
@@ -70,6 +73,19 @@ public interface NodeHost extends Shells, AutoCloseable {
 
     /// Replaces the content of a data file of a dead node.
     void overwrite(NodeId node, String file, byte[] bytes);
+
+    /// Deletes everything in the data directory of a dead node, and returns the number of files. It follows no link, and leaves out
+    /// what is mounted there.
+    default int wipe(NodeId node) throws IOException {
+        throw new IOException("this cluster cannot wipe " + node);
+    }
+
+    /// Gives the node's next starts another launch than that of its system; null: that of its system again.
+    default void overrideLaunch(NodeId node, @Nullable Function<Placement, Launch> launch) {
+        if (launch != null) {
+            throw new ClusterException("this cluster cannot change the command of " + node);
+        }
+    }
 
     /// Cuts exactly these links, and opens all others. The links of a node that does not exist yet are cut from its start.
     void cut(Set<Link> links);
@@ -222,6 +238,11 @@ public interface NodeHost extends Shells, AutoCloseable {
     @Override
     default Shell shell(NodeId node) {
         return LocalShell.PLAIN;
+    }
+
+    /// Runs commands with the files of a node that is dead or paused.
+    default Shell shellWhileDown(NodeId node) {
+        return shell(node);
     }
 
     @Override

@@ -192,6 +192,12 @@ final class NodeWatch implements AutoCloseable {
         return of(node).facts.lastIndex();
     }
 
+    /// Notes that a dead node loses its data, so that the numbers in its log may begin again.
+    void forgetState(NodeId node) {
+        of(node).look(true);
+        invariants.forget(node);
+    }
+
     boolean hasEnded(NodeId node) {
         return of(node).ended;
     }

@@ -21,6 +21,7 @@ final class OwnFiles {
     private static final Pattern OCTAL_ESCAPE = Pattern.compile("\\\\([0-7]{3})");
 
     private final Path node;
+    private final Path data;
     private final List<Path> mounts;
 
     /// How many names each file has in the data directory, by its device and inode.
@@ -37,7 +38,7 @@ final class OwnFiles {
     /// @param mountInfo see proc_pid_mountinfo(5)
     OwnFiles(Path nodeDirectory, String mountInfo) throws IOException {
         node = nodeDirectory.toRealPath();
-        Path data = node.resolve("data").toRealPath();
+        data = node.resolve("data").toRealPath();
         Path onDisk = node.resolve(NodeDisks.FOLDER);
         boolean isOnOwnDisk = Files.exists(onDisk) && Files.isSameFile(data, onDisk);
         mounts =
@@ -81,5 +82,33 @@ final class OwnFiles {
                 && isInside(file.toRealPath())
                 && Files.getAttribute(file, "unix:nlink")
                         .equals(names.get(Files.getAttribute(file, "fileKey")));
+    }
+
+    /// Deletes everything in the data directory, and returns the number of files. Of a link, only the link is deleted. A mount stays
+    /// as it is, with the directories that lead to it.
+    ///
+    /// @throws IOException if the data directory itself leads out of the run
+    int deleteData() throws IOException {
+        if (!isInside(data) || data.equals(node)) {
+            throw new IOException(
+                    "its data directory leads to %s, outside of the run, so Ordeal does not wipe it"
+                            .formatted(data));
+        }
+        return deleteEntries(data);
+    }
+
+    private int deleteEntries(Path directory) throws IOException {
+        List<Path> entries;
+        try (Stream<Path> listed = Files.list(directory)) {
+            entries = listed.filter(this::isInside).toList();
+        }
+        int files = 0;
+        for (Path entry : entries) {
+            files += Files.isDirectory(entry, NOFOLLOW_LINKS) ? deleteEntries(entry) : 1;
+            if (mounts.stream().noneMatch(mount -> mount.startsWith(entry))) {
+                Files.delete(entry);
+            }
+        }
+        return files;
     }
 }

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,8 @@ public abstract class PublishedHost<T> implements NodeHost {
     protected final Map<NodeId, T> started = new ConcurrentSkipListMap<>();
 
     private final Map<NodeId, List<Launch.Companion>> companions = new ConcurrentHashMap<>();
+
+    private final Map<NodeId, Function<Placement, Launch>> overrides = new ConcurrentHashMap<>();
 
     protected PublishedHost(ClusterSpec spec) {
         this.spec = spec;
@@ -97,10 +100,27 @@ public abstract class PublishedHost<T> implements NodeHost {
     /// How to start a node, whose files are written.
     protected final Launch launch(NodeId node) {
         Placement inside = inside(node);
-        Launch launch = Assertions.asking(spec.systemOf(node).launch(inside), inside);
+        Launch launch =
+                Assertions.asking(
+                        overrides.getOrDefault(node, spec.systemOf(node)::launch).apply(inside),
+                        inside);
         writeFiles(node, launch);
         companions.put(node, launch.companions());
         return launch;
+    }
+
+    @Override
+    public final void overrideLaunch(NodeId node, @Nullable Function<Placement, Launch> launch) {
+        var before = launch == null ? overrides.remove(node) : overrides.put(node, launch);
+        // A container keeps the command with which it was created.
+        if (hasContainers() && (before != null || launch != null)) {
+            replace(node);
+        }
+    }
+
+    @Override
+    public int wipe(NodeId node) throws IOException {
+        return new OwnFiles(directory(node)).deleteData();
     }
 
     @Override

@@ -123,6 +123,9 @@ final class DockerHost extends PublishedHost<String> {
     /// Commands share the lock of their node while they start, and a pause takes it alone. See [DockerShell#starting].
     private final Map<NodeId, ReadWriteLock> pauseLocks = new ConcurrentHashMap<>();
 
+    /// The containers that run commands in place of nodes that are down.
+    private final Map<NodeId, String> standIns = new ConcurrentHashMap<>();
+
     private @Nullable DockerClient engine;
     private @Nullable Watchdog watchdog;
     private @Nullable String clientContainer;
@@ -517,6 +520,48 @@ final class DockerHost extends PublishedHost<String> {
         return new DockerShell(site().docker, started(node), pauseLock(node).readLock());
     }
 
+    /// A further container with the node's image, directory and variables, which only waits.
+    @Override
+    public synchronized Shell shellWhileDown(NodeId node) {
+        Site here = site();
+        String container =
+                standIns.computeIfAbsent(
+                        node,
+                        first ->
+                                startWaitingContainer(
+                                        node + "-commands",
+                                        spec.systemOf(node),
+                                        new Bind(
+                                                mount(here, node).source(),
+                                                new Volume(INSIDE.toString()))));
+        Shell shell = new DockerShell(here.docker, container, null);
+        Map<String, String> ofNode = spec.systemOf(node).launch(inside(node)).environment();
+        return (job, limit) -> {
+            Map<String, String> variables = new TreeMap<>(ofNode);
+            variables.putAll(job.environment());
+            return shell.run(new Shell.Job(job.command(), variables, job.directory()), limit);
+        };
+    }
+
+    /// Starts a container for commands on the network of peers, and returns its id.
+    private String startWaitingContainer(String name, TestedSystem version, Bind directory) {
+        Site here = site();
+        var create =
+                here.docker
+                        .createContainerCmd(imageOf(version).name())
+                        .withName(containerName(name))
+                        .withLabels(belongings.labels())
+                        .withHostConfig(
+                                hostConfig(List.of(directory))
+                                        .withNetworkMode(here.networks.peers()))
+                        .withEntrypoint(HelperProgram.IN_CONTAINER)
+                        .withCmd("sleep");
+        String container = unlessClosing(create::exec).getId();
+        copyHelper(here, container);
+        unlessClosing(here.docker.startContainerCmd(container)::exec);
+        return container;
+    }
+
     private ReadWriteLock pauseLock(NodeId node) {
         return pauseLocks.computeIfAbsent(node, unused -> new ReentrantReadWriteLock());
     }
@@ -529,19 +574,7 @@ final class DockerHost extends PublishedHost<String> {
         MountedDirectory files = here.mounts.ofRun(nodes);
         if (clientContainer == null) {
             Bind forAssertions = new Bind(files.source(), new Volume(nodes.toString()));
-            var create =
-                    here.docker
-                            .createContainerCmd(imageOf(spec.system()).name())
-                            .withName(containerName("clients"))
-                            .withLabels(belongings.labels())
-                            .withHostConfig(
-                                    hostConfig(List.of(forAssertions))
-                                            .withNetworkMode(here.networks.peers()))
-                            .withEntrypoint(HelperProgram.IN_CONTAINER)
-                            .withCmd("sleep");
-            clientContainer = unlessClosing(create::exec).getId();
-            copyHelper(here, clientContainer);
-            unlessClosing(here.docker.startContainerCmd(clientContainer)::exec);
+            clientContainer = startWaitingContainer("clients", spec.system(), forAssertions);
         }
         Shell shell = new DockerShell(here.docker, clientContainer, null);
         return new AssertingShell(
@@ -715,6 +748,18 @@ final class DockerHost extends PublishedHost<String> {
         } catch (IOException e) {
             throw new ClusterException(
                     "the data of " + node + " cannot be changed: " + EngineCalls.describe(e), e);
+        }
+    }
+
+    @Override
+    public int wipe(NodeId node) throws IOException {
+        Site here = site();
+        String source = mount(here, node).source();
+        try (FileServer server =
+                here.mounts.areShared()
+                        ? FileServer.ofDirectory(here.docker, Path.of(source), belongings.labels())
+                        : FileServer.ofVolume(here.docker, source, belongings.labels())) {
+            return server.empty("data");
         }
     }
 

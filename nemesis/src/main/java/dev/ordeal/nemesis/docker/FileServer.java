@@ -98,6 +98,11 @@ record FileServer(ContainerEngine engine, String container, HelperProcess helper
         helper.ask("remove ./" + file);
     }
 
+    /// Deletes everything in a directory, and returns the number of files.
+    int empty(String directory) throws IOException {
+        return Integer.parseInt(helper.ask("empty ./" + directory));
+    }
+
     void openToAllUsers() throws IOException {
         helper.ask("open");
     }

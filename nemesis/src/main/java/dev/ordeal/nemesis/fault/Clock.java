@@ -8,7 +8,7 @@ import java.util.Set;
 /// Makes a node's clock wrong: for simulated nodes the monotonic one, and with it the ticks; for real nodes the wall clock.
 public record Clock(ClockError error, Target target) implements OwnFault {
     public Clock {
-        target.requireOneOrLeader("a clock goes wrong at");
+        target.requireSingleNode("a clock goes wrong at");
     }
 
     @Override

@@ -26,7 +26,7 @@ public enum Control {
     CLOCK,
     /// Adds and removes members, and transfers leadership.
     MEMBERSHIP,
-    /// Gives a node that is no member an empty disk.
+    /// Gives a node an empty disk.
     REPLACE_DISK,
     /// Sets the range of the nodes' election time-outs.
     ELECTION_TIMEOUT,
@@ -46,5 +46,7 @@ public enum Control {
     /// Damages the data files of a node that is down, and restores them.
     DAMAGE_FILES,
     /// Delays single messages between nodes, while those on other connections pass.
-    DELAY_MESSAGES
+    DELAY_MESSAGES,
+    /// Runs the steps of a fault that a system defines.
+    STEPS
 }

@@ -3,8 +3,12 @@ package dev.ordeal.nemesis.fault;
 import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.joining;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.Closest;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.system.DefinesFaults;
+import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
@@ -17,6 +21,7 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The list of faults: ours, in this order, and those of other jars.
@@ -36,11 +41,12 @@ public final class Faults {
 
     private static Stream<Fault> ours() {
         List<Target> oneOrLeader = List.of(Target.ONE, Target.LEADER);
+        List<Target> singleNodes = List.of(Target.ONE, Target.LEADER, Target.FOLLOWER);
         List<ClockError> errors = List.of(ClockError.values());
         return Stream.of(
                         Stream.of(Partition.Shape.values()).map(Partition::new),
                         Stream.of(Target.values()).map(Kill::new),
-                        oneOrLeader.stream().map(Pause::new),
+                        singleNodes.stream().map(Pause::new),
                         Stream.of(Target.values()).map(Power::new),
                         Stream.of(Impairment.values()).map(Network::new),
                         Stream.of(new LateDelivery()),
@@ -57,7 +63,8 @@ public final class Faults {
                         Stream.of(Stop.Scope.values()).map(Stop::new),
                         Stream.of(Tcp.Effect.values()).map(Tcp::new),
                         Stream.of(new SilentPower()),
-                        Stream.of(FileDamage.Kind.values()).map(FileDamage::new))
+                        Stream.of(FileDamage.Kind.values()).map(FileDamage::new),
+                        singleNodes.stream().map(Wipe::new))
                 .flatMap(faults -> faults);
     }
 
@@ -76,6 +83,40 @@ public final class Faults {
                 CallFault.FAIL);
     }
 
+    /// The faults that only this system has: those that it defines, and its chores.
+    @Internal
+    public static List<Fault> ownOf(TestedSystem system) {
+        Explorable explorable = Explorable.of(system);
+        List<Fault> own = new ArrayList<>();
+        for (FaultDefinition definition : DefinesFaults.of(system)) {
+            if (isBuiltIn(definition.name())) {
+                throw new IllegalArgumentException(
+                        "%s defines the fault %s, but a built-in fault has that name: rename it"
+                                .formatted(system.name(), definition.name()));
+            }
+            own.add(DefinedFault.of(definition));
+        }
+        for (String name : explorable.chores()) {
+            List<Service> services = system.services(system.usualNodes()).all();
+            List<Service> able =
+                    services.stream().filter(it -> explorable.hasChore(it.name(), name)).toList();
+            if (able.size() == services.size()) {
+                own.add(new Chore(name));
+            } else {
+                able.forEach(service -> own.add(new AtService(new Chore(name), service.name())));
+            }
+        }
+        return own;
+    }
+
+    /// Whether `--faults` has a meaning for this word without any system.
+    @Internal
+    public static boolean isBuiltIn(String kind) {
+        return kinds().contains(kind)
+                || ofSearch().stream().anyMatch(fault -> fault.kind().equals(kind))
+                || List.of(Chore.KIND, OutsideFault.KIND, Upgrade.KIND, "none").contains(kind);
+    }
+
     public static List<String> kinds() {
         return ALL.stream().map(Fault::kind).distinct().toList();
     }
@@ -92,7 +133,8 @@ public final class Faults {
         return parse(
                 text,
                 fault -> system instanceof Leadership || !fault.aimsAtTheLeader(),
-                usual.areNamed() ? usual : ANY_NUMBERED);
+                usual.areNamed() ? usual : ANY_NUMBERED,
+                ownOf(system));
     }
 
     /// A kind stands for its variants that are possible. If none is, it stands for all, and the cluster refuses them with a reason.
@@ -102,6 +144,16 @@ public final class Faults {
 
     /// The same for a system with these services. The last word may name one of them, or one of their nodes: `pause:api`, `kill:all:api`.
     public static List<Fault> parse(String text, Predicate<Fault> isPossible, Services services) {
+        return parse(text, isPossible, services, List.of());
+    }
+
+    /// The same for a system with [faults of its own][#ownOf].
+    ///
+    /// @param ofSystem has these. Other faults in it are ignored
+    @Internal
+    public static List<Fault> parse(
+            String text, Predicate<Fault> isPossible, Services services, List<Fault> ofSystem) {
+        List<Fault> own = ofSystem.stream().filter(Faults::isOwn).toList();
         if (text.strip().equals("none")) {
             return List.of();
         }
@@ -109,13 +161,13 @@ public final class Faults {
         for (String item : text.split(",", -1)) {
             String typed = item.strip();
             List<String> words = List.of(typed.split("[: ]+", -1));
-            List<Fault> meant = variants(words);
+            List<Fault> meant = variants(words, own);
             if (meant.isEmpty()
                     && words.size() > 1
                     && (services.areNamed() || words.getLast().matches("n\\d+"))) {
                 meant =
                         atService(
-                                variants(words.subList(0, words.size() - 1)),
+                                variants(words.subList(0, words.size() - 1), own),
                                 words.getLast(),
                                 services);
             }
@@ -125,8 +177,15 @@ public final class Faults {
                                 ? "a fault is missing in \"" + text + "\""
                                 : "there is no fault \"" + typed + "\"";
                 throw new IllegalArgumentException(
-                        "%s; choose from %s, or none%s"
-                                .formatted(problem, choices(), suggestion(typed)));
+                        "%s; choose from %s%s, or none%s"
+                                .formatted(
+                                        problem,
+                                        own.stream()
+                                                .map(fault -> typedName(fault) + ", ")
+                                                .distinct()
+                                                .collect(joining()),
+                                        choices(),
+                                        suggestion(typed, own)));
             }
             List<Fault> possible = meant.stream().filter(isPossible).toList();
             faults.addAll(possible.isEmpty() ? meant : possible);
@@ -136,9 +195,17 @@ public final class Faults {
 
     /// The fault with this [text][Fault#text], as plans have it.
     public static Fault named(String text) {
+        return named(text, List::of);
+    }
+
+    /// The same in a plan of a system that may define faults.
+    ///
+    /// @param ofSystem is asked for the [system's own][#ownOf] only if the fault is not built in
+    @Internal
+    public static Fault named(String text, Supplier<List<Fault>> ofSystem) {
         List<String> words = List.of(text.strip().split("[: ]+", -1));
         if (words.size() == 3 && !words.getFirst().equals(OutsideFault.KIND)) {
-            return new AtService(named(words.get(0) + " " + words.get(1)), words.get(2));
+            return new AtService(named(words.get(0) + " " + words.get(1), ofSystem), words.get(2));
         }
         if (words.size() == 2 && words.getFirst().equals(Chore.KIND)) {
             return new Chore(words.getLast());
@@ -148,7 +215,18 @@ public final class Faults {
                 return fault;
             }
         }
-        List<Fault> faults = parse(text);
+        List<Fault> own = isBuiltIn(words.getFirst()) ? List.of() : ofSystem.get();
+        for (Fault fault : own) {
+            // A plan keeps its target, also if the definition has another one by now.
+            if (fault instanceof DefinedFault defined && defined.kind().equals(words.getFirst())) {
+                for (Target target : Target.values()) {
+                    if (words.equals(List.of(defined.kind(), OwnFault.word(target)))) {
+                        return defined.at(target);
+                    }
+                }
+            }
+        }
+        List<Fault> faults = parse(text, fault -> true, ANY_NUMBERED, own);
         if (faults.size() != 1) {
             throw new IllegalArgumentException(
                     "\"" + text + "\" is not a single fault such as kill:leader");
@@ -158,7 +236,38 @@ public final class Faults {
 
     /// Whether its kind does not include it. So `power` means the same on every cluster, and `clock` has only errors of seconds.
     private static boolean mustBeNamed(Fault fault) {
-        return fault instanceof SilentPower || fault.needs().contains(Control.WALL_CLOCK);
+        return fault instanceof SilentPower
+                || fault.needs().contains(Control.WALL_CLOCK)
+                || (fault instanceof OwnFault own && own.aimsAtAFollower());
+    }
+
+    private static boolean isOwn(Fault fault) {
+        return fault.kind().equals(Chore.KIND)
+                || (fault instanceof AtService aimed ? aimed.fault() : fault)
+                        instanceof DefinedFault;
+    }
+
+    /// How `--faults` names a fault of a system: `failover`, `chore:compact`.
+    private static String typedName(Fault own) {
+        Fault plain = own instanceof AtService aimed ? aimed.fault() : own;
+        return plain instanceof Chore ? Chore.KIND + ":" + plain.variant() : plain.kind();
+    }
+
+    /// A chore may be named without `chore:`, unless another fault has its name.
+    private static List<Fault> variants(List<String> words, List<Fault> own) {
+        String typed = String.join(":", words);
+        List<Fault> found = new ArrayList<>(variants(words));
+        own.stream()
+                .filter(fault ->
+                        List.of(
+                                        fault.kind(),
+                                        typedName(fault),
+                                        fault.kind() + ":" + fault.variant())
+                                .contains(typed))
+                .forEach(found::add);
+        return found.isEmpty()
+                ? own.stream().filter(it -> typedName(it).equals(Chore.KIND + ":" + typed)).toList()
+                : found;
     }
 
     /// @param words a kind, and perhaps a variant
@@ -215,12 +324,13 @@ public final class Faults {
         return List.copyOf(aimed);
     }
 
-    private static String suggestion(String typed) {
+    private static String suggestion(String typed, List<Fault> own) {
         if (typed.startsWith("crash")) {
             return ". For a crash use kill, or power, which also loses writes without fsync";
         }
         List<String> choices = new ArrayList<>(kinds());
         ALL.forEach(fault -> choices.add(fault.kind() + ":" + fault.variant()));
+        own.forEach(fault -> choices.add(typedName(fault)));
         choices.add(OutsideFault.KIND);
         choices.add(Upgrade.KIND);
         String guess = Closest.suggestion(typed, choices);

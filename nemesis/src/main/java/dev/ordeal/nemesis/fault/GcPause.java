@@ -15,7 +15,7 @@ public record GcPause(Target target) implements OwnFault {
     private static final Lasting LASTING = new Lasting(900, 2_500);
 
     public GcPause {
-        target.requireOneOrLeader("a collector's pause hits");
+        target.requireSingleNode("a collector's pause hits");
     }
 
     @Override

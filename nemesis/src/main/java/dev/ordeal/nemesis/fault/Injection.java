@@ -310,6 +310,20 @@ public sealed interface Injection {
         }
     }
 
+    /// The steps of a fault that the system defines, or of `wipe`.
+    ///
+    /// @param fault the name of its definition
+    /// @param targets the nodes that the strike has chosen
+    /// @param nodes all nodes that the steps may take away
+    @Internal
+    record Steps(String fault, SortedSet<NodeId> targets, SortedSet<NodeId> nodes)
+            implements Injection {
+        public Steps {
+            targets = copyOf(targets);
+            nodes = copyOf(nodes);
+        }
+    }
+
     private static int percent(int strength) {
         if (strength < 1 || strength > 100) {
             throw new IllegalArgumentException(

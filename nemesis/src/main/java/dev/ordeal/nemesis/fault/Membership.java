@@ -20,7 +20,7 @@ public record Membership(MembershipChange change) implements OwnFault {
     @Override
     public Optional<Course> aim(Choice choice) {
         int all = choice.nodes().size();
-        if (all == 1) {
+        if (change == MembershipChange.REPLACE ? choice.cluster().size() == 1 : all == 1) {
             return Optional.empty();
         }
         Optional<NodeId> leader = choice.leader();

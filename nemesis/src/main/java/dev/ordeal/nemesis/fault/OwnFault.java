@@ -13,7 +13,7 @@ interface OwnFault extends Fault {
     /// What a fault is.
     ///
     /// @param lasting long enough for other faults to strike meanwhile, unless the fault gives another reason
-    /// @param needs the controls; with [Control#LEADER], it hits only the leader
+    /// @param needs the controls; with [Control#LEADER], it hits only the leader, or only a follower
     record Traits(
             String kind,
             Enum<?> variant,
@@ -71,7 +71,12 @@ interface OwnFault extends Fault {
 
     @Override
     default boolean aimsAtTheLeader() {
-        return needs().contains(Control.LEADER);
+        return needs().contains(Control.LEADER) && !aimsAtAFollower();
+    }
+
+    /// Whether it hits only a node that does not lead.
+    default boolean aimsAtAFollower() {
+        return traits().variant == Target.FOLLOWER;
     }
 
     @Override
@@ -81,6 +86,6 @@ interface OwnFault extends Fault {
 
     @Override
     default boolean isDrawn() {
-        return traits().isDrawn;
+        return traits().isDrawn && !aimsAtAFollower();
     }
 }

@@ -9,7 +9,7 @@ public record Pause(Target target) implements OwnFault {
     private static final Lasting LASTING = new Lasting(450, 1_100);
 
     public Pause {
-        target.requireOneOrLeader("a pause hits");
+        target.requireSingleNode("a pause hits");
     }
 
     @Override

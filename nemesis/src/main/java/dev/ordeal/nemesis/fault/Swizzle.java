@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 /// FoundationDB. A cut link holds its messages, so the node hears the past of each neighbour at a time of its own.
 public record Swizzle(Target target) implements OwnFault {
     public Swizzle {
-        target.requireOneOrLeader("a swizzle hits");
+        target.requireSingleNode("a swizzle hits");
     }
 
     @Override

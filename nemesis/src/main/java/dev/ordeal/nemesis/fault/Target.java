@@ -1,6 +1,8 @@
 package dev.ordeal.nemesis.fault;
 
 import dev.ordeal.nemesis.NodeId;
+import static java.util.function.Predicate.not;
+
 import java.util.List;
 import java.util.Set;
 
@@ -10,15 +12,20 @@ public enum Target {
     LEADER,
     /// The largest minority.
     MINORITY,
-    ALL;
+    ALL,
+    /// One node that does not lead.
+    FOLLOWER;
 
     Set<Control> needs(Control control) {
-        return this == LEADER ? Set.of(control, Control.LEADER) : Set.of(control);
+        return this == LEADER || this == FOLLOWER
+                ? Set.of(control, Control.LEADER)
+                : Set.of(control);
     }
 
-    void requireOneOrLeader(String what) {
-        if (this != ONE && this != LEADER) {
-            throw new IllegalArgumentException(what + " one node or the leader, not " + this);
+    void requireSingleNode(String what) {
+        if (this != ONE && this != LEADER && this != FOLLOWER) {
+            throw new IllegalArgumentException(
+                    what + " one node, the leader or a follower, not " + this);
         }
     }
 
@@ -29,6 +36,11 @@ public enum Target {
             case LEADER -> choice.leader().stream().toList();
             case MINORITY -> shuffled.subList(0, choice.minority());
             case ALL -> choice.nodes();
+            case FOLLOWER ->
+                    shuffled.stream()
+                            .filter(node -> choice.leader().filter(not(node::equals)).isPresent())
+                            .limit(1)
+                            .toList();
         };
     }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.jvm;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Assertions;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.MessageControl;
@@ -18,6 +19,7 @@ import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.WallClocks;
 import dev.ordeal.virtual.agent.Simulation;
+import dev.ordeal.virtual.world.Disk;
 import dev.ordeal.virtual.world.DiskLog;
 import dev.ordeal.virtual.world.MachineClock;
 import dev.ordeal.virtual.world.Network;
@@ -156,6 +158,18 @@ abstract class VirtualHost extends PublishedHost<Program> {
 
     Set<NodeId> started() {
         return Set.copyOf(started.keySet());
+    }
+
+    /// The disk is synced first, so that a later power failure brings nothing back.
+    @Override
+    public int wipe(NodeId node) {
+        Disk disk = machine(node).disk;
+        return Machine.outside(() -> {
+            disk.sync();
+            int files = ClusterException.attempt("wipe " + node, () -> super.wipe(node));
+            disk.forgetDeletedFiles();
+            return files;
+        });
     }
 
     @Override

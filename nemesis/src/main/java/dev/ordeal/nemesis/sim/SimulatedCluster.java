@@ -370,7 +370,7 @@ public final class SimulatedCluster implements Cluster {
                     case DAMAGE_FILES ->
                             "simulated nodes have no real files, so use disk:flip, or --cluster virtual";
                     case OUTSIDE -> "simulated nodes call no outside services";
-                    case BREAKPOINT, CHORE ->
+                    case BREAKPOINT, CHORE, STEPS ->
                             "simulated nodes are not real programs: use --cluster virtual";
                     case ELECTION_TIMEOUT ->
                             system.drawsElectionTimeouts()
@@ -581,6 +581,7 @@ public final class SimulatedCluster implements Cluster {
             case Injection.FilesDamaged damaged -> asked(() -> new ProbeResult(false, "no files"));
             case Injection.AtOutside outside -> asked(() -> new ProbeResult(false, "no stubs"));
             case Injection.AtCall call -> asked(() -> new ProbeResult(false, "no system calls"));
+            case Injection.Steps steps -> asked(() -> new ProbeResult(false, "no steps"));
             case Injection.Maintained chore -> asked(() -> new ProbeResult(false, "no chores"));
             case Injection.Storm(var victims) ->
                     asked(() -> {

@@ -31,6 +31,18 @@ public interface Shell {
     record Exit(int code, String output, String errors) {
         /// The code of a command that was killed at its time limit.
         public static final int TIMED_OUT = -1;
+
+        /// Returns all that the command has printed, if its exit code is 0.
+        ///
+        /// @throws IOException otherwise, with the exit code and the output
+        public String requireSuccess() throws IOException {
+            String printed = (output + "\n" + errors).strip();
+            if (code != 0) {
+                String end = code == TIMED_OUT ? "it did not end in time" : "exit code " + code;
+                throw new IOException(end + (printed.isEmpty() ? "" : ": " + printed));
+            }
+            return printed;
+        }
     }
 
     /// Runs a command without input, and waits for its end. At the limit, or if the thread is interrupted, it is killed with its children.

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A replicated system that can be tested. It knows nothing of faults, workloads and clusters.
 ///
@@ -73,6 +74,17 @@ public interface TestedSystem {
 
     /// Describes how to start the node at this place. Called before every start.
     Launch launch(Placement placement);
+
+    /// Describes a start with further arguments, for a [step][FaultStep.Start] of a fault. By default they follow the usual ones.
+    default Launch launchWithArguments(Placement placement, List<String> arguments) {
+        Launch usual = launch(placement);
+        return new Launch(
+                Stream.concat(usual.command().stream(), arguments.stream()).toList(),
+                usual.environment(),
+                usual.files(),
+                usual.companions(),
+                usual.after());
+    }
 
     /// Opens a client of the node, for a process of the history. If that fails, the client's operation certainly had no effect.
     Client open(Placement placement, long process) throws Exception;

@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,42 @@ final class OwnFilesTest {
         assertThat(isOwn(Files.createLink(data.resolve("checkpoint"), table))).isTrue();
         assertThat(isOwn(data.resolve("deleted"))).isTrue();
         assertThat(isOwn(Files.createLink(data.resolve("seed"), usersFile))).isFalse();
+    }
+
+    @Test
+    void aWipeDeletesLinksAndNotWhatTheyLeadTo() throws IOException {
+        Files.writeString(Files.createDirectory(data.resolve("wal")).resolve("1.log"), "entries");
+        Files.createSymbolicLink(data.resolve("uploads"), home);
+        Files.createLink(data.resolve("seed"), usersFile);
+
+        assertThat(new OwnFiles(node).deleteData()).isEqualTo(3);
+
+        assertThat(data).isEmptyDirectory();
+        assertThat(usersFile).hasContent("mine");
+    }
+
+    @Test
+    void aWipeLeavesAMountAsItIs() throws IOException {
+        Path mount = Files.createDirectories(data.resolve("shared/uploads"));
+        Path mounted = Files.writeString(mount.resolve("photo"), "mine");
+        Path table = Files.writeString(data.resolve("shared/table"), "rows");
+
+        assertThat(new OwnFiles(node, "1 1 0:1 / " + mount + " rw - ext4 /dev/sda rw").deleteData())
+                .isEqualTo(1);
+
+        assertThat(mounted).hasContent("mine");
+        assertThat(table).doesNotExist();
+    }
+
+    @Test
+    void aDataDirectoryThatLeadsOutOfTheRunIsNotWiped() throws IOException {
+        Files.delete(data);
+        Files.createSymbolicLink(data, home);
+
+        assertThatThrownBy(() -> new OwnFiles(node).deleteData())
+                .hasMessageContaining("outside of the run");
+
+        assertThat(usersFile).hasContent("mine");
     }
 
     @Test

@@ -49,7 +49,7 @@ final class FaultTest {
 
     @Test
     void everyFaultIsReadAsItIsWritten() {
-        assertThat(Faults.all()).hasSize(63).doesNotHaveDuplicates();
+        assertThat(Faults.all()).hasSize(69).doesNotHaveDuplicates();
         for (Fault fault : Faults.all()) {
             assertThat(Faults.parse(fault.text())).isEqualTo(List.of(fault));
         }
@@ -103,13 +103,13 @@ final class FaultTest {
                         "there is no fault \""
                                 + text.replace(",kill", "")
                                 + "\"; choose from partition (one, leader, halves, majority-ring, one-way),"
-                                + " kill (one, leader, minority, all), pause (one, leader),"
-                                + " power (one, leader, minority, all, silent),"
+                                + " kill (one, leader, minority, all, follower), pause (one, leader, follower),"
+                                + " power (one, leader, minority, all, follower, silent),"
                                 + " network (slow, lossy, duplicate, reorder, slow-link, flapping, throttled, reset, late),"
                                 + " disk (slow, full, flip, fail),"
                                 + " clock (fast, slow, jump, freeze, back, far-ahead, far-back, leader-fast, leader-slow, leader-jump, leader-freeze, leader-back, leader-far-ahead, leader-far-back),"
                                 + " membership (remove-one, remove-leader, transfer, several),"
-                                + " election-storm (all), gc-pause (one, leader), rolling-laggard (leader, caught-up), replacement (one), stop (one, leader, all, rolling), tcp (split, small-buffers, break, forget), file (flip, truncate), or none");
+                                + " election-storm (all), gc-pause (one, leader), rolling-laggard (leader, caught-up), replacement (one), stop (one, leader, all, rolling), tcp (split, small-buffers, break, forget), file (flip, truncate), wipe (one, leader, follower), or none");
     }
 
     @ParameterizedTest

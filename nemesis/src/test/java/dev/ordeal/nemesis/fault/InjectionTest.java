@@ -91,7 +91,7 @@ final class InjectionTest {
     @Test
     void withoutAKnownLeaderNobodyIsHitInItsPlace() {
         List<Fault> atTheLeader = Faults.all().stream().filter(Fault::aimsAtTheLeader).toList();
-        assertThat(atTheLeader).hasSize(16);
+        assertThat(atTheLeader).hasSize(17);
         for (Fault fault : atTheLeader) {
             assertThat(resolve(fault, nodes(5), Optional.empty(), 1)).isEmpty();
         }

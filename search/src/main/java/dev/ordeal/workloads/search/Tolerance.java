@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.Chore;
 import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.fault.DefinedFault;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Impairment;
@@ -19,6 +20,7 @@ import dev.ordeal.nemesis.fault.Stop;
 import dev.ordeal.nemesis.fault.Swizzle;
 import dev.ordeal.nemesis.fault.Target;
 import dev.ordeal.nemesis.fault.Tcp;
+import dev.ordeal.nemesis.system.DefinesFaults;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
@@ -120,11 +122,14 @@ public final class Tolerance {
 
     private static Stream<Fault> ofSearch(RunSpec spec) {
         Explorable system = Explorable.of(system(spec));
-        return Stream.concat(
-                Stream.concat(Faults.ofSearch().stream(), OutsideFault.all().stream()),
-                system.chores().stream()
-                        .filter(chore -> !system.spoils(chore, spec.workload().name()))
-                        .map(Chore::new));
+        return Stream.<Stream<? extends Fault>>of(
+                        Faults.ofSearch().stream(),
+                        OutsideFault.all().stream(),
+                        system.chores().stream()
+                                .filter(chore -> !system.spoils(chore, spec.workload().name()))
+                                .map(Chore::new),
+                        DefinesFaults.of(system(spec)).stream().map(DefinedFault::of))
+                .flatMap(faults -> faults);
     }
 
     /// The fault itself if all services bear it; otherwise it is aimed at those that do.
@@ -163,7 +168,7 @@ public final class Tolerance {
                 return word;
             }
         }
-        return names(fault).stream().anyMatch(USUAL::contains)
+        return (fault instanceof DefinedFault || names(fault).stream().anyMatch(USUAL::contains))
                 && !(fault instanceof Power && system.lateSync().isPresent())
                 && parts(fault).stream().allMatch(part -> bears(system, part, service));
     }

@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.Claims;
+import dev.ordeal.nemesis.system.FaultDefinition;
+import dev.ordeal.nemesis.system.FaultStep;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.nemesis.system.Systems;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class DescriptionTest {
@@ -56,6 +59,45 @@ final class DescriptionTest {
         return thrown.problems().stream()
                 .map(problem -> problem.replace(folder + "/", ""))
                 .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {kill: {do: [wipe]}} | kill is a built-in fault: give yours another name
+                    {mine: {undo: [start]}} | faults.mine.do is missing: add  do: [kill, wipe]
+                    {mine: {do: []}} | do needs at least one step
+                    {mine: {do: [kil, wipe]}} | there is no step "kil": write kill
+                    {mine: {do: [{kill: all, wipe: all}]}} | kill and wipe cannot be combined in one step
+                    {mine: {do: [{kill: boss}]}} | must be one of target, leader, follower, other, others, all, not "boss"
+                    {mine: {do: [kill], probe: [wipe]}} | probe can only have the steps run and http
+                    {mine: {do: [[rm, "{member}"]]}} | there is no placeholder {member}
+                    {mine: {do: [[rm, "{target:admin}"]]}} | there is no placeholder {target:admin}
+                    {mine: {do: [{run: [ls], keep: {member: id}}]}} | keep.member must be a JSON pointer
+                    {mine: {do: [{run: [ls], keep: {id: /id}}]}} | keep: "id" must be a single word that is no placeholder yet
+                    {mine: {do: [{http: GET /, port: admin}]}} | port must be one of [client, peer]
+                    """)
+    void aWrongFaultIsExplained(String faults, String problem) throws IOException {
+        assertThat(problems(GOOD + "faults: " + faults))
+                .singleElement()
+                .asString()
+                .contains(problem);
+    }
+
+    @Test
+    void aListOfWordsIsACommandUnlessItBeginsWithAStep() throws IOException {
+        String faults =
+                "faults: {a: {do: [pg_ctl, stop]}, b: {do: [stop, wipe]}}\ntolerates: {b: false}";
+
+        List<FaultDefinition> read = Description.read(file(GOOD + faults)).faults;
+
+        assertThat(read.getFirst().steps())
+                .singleElement()
+                .extracting(step -> ((FaultStep.Run) step.action()).text())
+                .isEqualTo("pg_ctl stop");
+        assertThat(read.getLast().steps()).containsExactly(FaultStep.stop(), FaultStep.wipe());
     }
 
     @Test
@@ -188,7 +230,7 @@ final class DescriptionTest {
                 Arguments.of(
                         "nodes: 3",
                         "volumes: 3",
-                        "ordeal.yaml:2: there is no key \"volumes\": correct or remove it; the valid keys are name, settings, services, http, ports, attach, compose, nodes, start, environment, files, stop_signal, stop_grace_period, data_files, links, ready, members, leader, bootstrap, join, chores, database, outside, client_of, client, claims, lacks, operations, settle, tests, log, serial, checks, docker, inherit, cluster, date, secrets, tolerates, invariants"),
+                        "ordeal.yaml:2: there is no key \"volumes\": correct or remove it; the valid keys are name, settings, services, http, ports, attach, compose, nodes, start, environment, files, stop_signal, stop_grace_period, data_files, links, ready, members, leader, bootstrap, join, chores, faults, database, outside, client_of, client, claims, lacks, operations, settle, tests, log, serial, checks, docker, inherit, cluster, date, secrets, tolerates, invariants"),
                 Arguments.of(
                         "{client: 8000, peer: 9000}",
                         "{peer: 9000}",

@@ -651,6 +651,17 @@ public final class Disk {
         return moved;
     }
 
+    /// Forgets the files that were deleted from outside, after a [#sync] and while no program ran.
+    public void forgetDeletedFiles() {
+        work(() -> {
+            for (Path path : List.copyOf(files.keySet())) {
+                if (Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
+                    var unused = takeName(path);
+                }
+            }
+        });
+    }
+
     /// The run is over. Closes all real files, also the deleted ones that a power failure might have brought back.
     public void release() {
         work(names::discard);

@@ -34,7 +34,8 @@ public final class Goals {
                         entries(
                                 faults,
                                 entry ->
-                                        Faults.parse(entry, fault -> true, spec.services()).stream()
+                                        Faults.parse(entry, fault -> true, spec.services(), others)
+                                                .stream()
                                                 .filter(others::contains)
                                                 .toList()));
         requested(Upgrade.KIND, Upgrade.among(spec.faults())).ifPresent(entries::add);

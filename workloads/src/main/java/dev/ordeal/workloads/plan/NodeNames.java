@@ -13,7 +13,7 @@ import java.util.Set;
 
 /// Renames the nodes in a plan. It works on the JSON form, so that it covers every kind of injection.
 public final class NodeNames {
-    private static final Set<String> NODE_FIELDS = Set.of("node", "nodes", "from", "to");
+    private static final Set<String> NODE_FIELDS = Set.of("node", "nodes", "targets", "from", "to");
 
     private NodeNames() {}
 
@@ -28,7 +28,11 @@ public final class NodeNames {
         ObjectNode json = PlanJson.JSON.valueToTree(strike);
         json.putIfAbsent("trigger", json.nullNode());
         json.putIfAbsent("primary", json.nullNode());
-        return PlanJson.JSON.convertValue(renamed(json, "", names), Strike.class);
+        // Only its system knows a fault that it defines, so another one stands in for it.
+        json.put("fault", "kill one");
+        return PlanJson.JSON
+                .convertValue(renamed(json, "", names), Strike.class)
+                .withFault(strike.fault());
     }
 
     /// The same strike with two nodes in each other's places.

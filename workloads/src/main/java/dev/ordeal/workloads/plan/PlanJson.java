@@ -212,7 +212,7 @@ public final class PlanJson {
             words.addSerializer(type, ToStringSerializer.instance);
         }
         words.addDeserializer(NodeId.class, word(NodeId::new));
-        words.addDeserializer(Fault.class, word(Faults::named));
+        words.addDeserializer(Fault.class, deserializer(PlanJson::fault));
         words.addDeserializer(Duration.class, word(Duration::parse));
         words.addDeserializer(LocalDate.class, word(LocalDate::parse));
         words.addDeserializer(
@@ -237,12 +237,44 @@ public final class PlanJson {
     }
 
     private static <T> JsonDeserializer<T> word(Function<String, T> read) {
-        return deserializer((json, context) -> {
-            if (json.currentToken() != JsonToken.VALUE_STRING) {
-                throw JsonMappingException.from(json, "expected a text, not " + json.getText());
+        return deserializer((json, context) -> read.apply(text(json)));
+    }
+
+    private static String text(JsonParser json) throws IOException {
+        if (json.currentToken() != JsonToken.VALUE_STRING) {
+            throw JsonMappingException.from(json, "expected a text, not " + json.getText());
+        }
+        return json.getText();
+    }
+
+    /// Reads the name of a fault. The attribute [OwnFaults] supplies those that the plan's system defines.
+    private static Fault fault(JsonParser json, DeserializationContext context) throws IOException {
+        return context.getAttribute(OwnFaults.class) instanceof OwnFaults own
+                ? Faults.named(text(json), own::read)
+                : Faults.named(text(json));
+    }
+
+    /// The faults that the system of a plan defines. Its description is read when a plan first names one.
+    private static final class OwnFaults {
+        private final JsonNode spec;
+        private @Nullable List<Fault> faults;
+
+        OwnFaults(JsonNode spec) {
+            this.spec = spec;
+        }
+
+        List<Fault> read() {
+            if (faults == null) {
+                ClusterKind kind =
+                        ClusterKind.named(spec.path("cluster").asText()).orElse(ClusterKind.SIM);
+                faults =
+                        KnownSystems.named(spec.path("system").asText())
+                                .map(kind::running)
+                                .map(Faults::ownOf)
+                                .orElse(List.of());
             }
-            return read.apply(json.getText());
-        });
+            return faults;
+        }
     }
 
     private interface Reading<T> {
@@ -385,7 +417,10 @@ public final class PlanJson {
         OldPlans.convert(json);
         try {
             Optional<List<Arrival>> arrivals = PlanText.takeArrivals(json);
-            PlanFile it = JSON.treeToValue(completed(json), PlanFile.class);
+            PlanFile it =
+                    JSON.reader()
+                            .withAttribute(OwnFaults.class, new OwnFaults(json.path("spec")))
+                            .treeToValue(completed(json), PlanFile.class);
             RunSpec spec = it.spec.toSpec();
             Tuning tuning = SimulatedSystems.tuning(spec.system());
             Conditions conditions = ConditionsJson.read(it.conditions, tuning.getClass());

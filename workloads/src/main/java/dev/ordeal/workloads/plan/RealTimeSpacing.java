@@ -138,6 +138,7 @@ final class RealTimeSpacing {
                 && switch (step.injection()) {
                     case Injection.Killed killed -> true;
                     case Injection.PowerLoss loss -> true;
+                    case Injection.Steps steps -> true;
                     case Injection.FilesDamaged damaged -> true;
                     case Injection.DiskFailed disk -> disk.failure() != DiskFailure.SLOW;
                     default -> false;

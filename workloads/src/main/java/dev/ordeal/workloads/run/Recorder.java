@@ -2,6 +2,7 @@ package dev.ordeal.workloads.run;
 
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.FlowRequests;
+import dev.ordeal.checker.history.DataLoss;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -22,6 +23,7 @@ import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.cluster.Breach;
 import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
@@ -342,6 +344,10 @@ final class Recorder {
         var impaired = directions(injection.impairedLinks());
         List<String> nodes = names(injection.nodes());
         nemesis(new FaultInjected(now(), fault(strike), nodes, cut, impaired));
+        if (injection instanceof Injection.Steps
+                && strike.fault().needs().contains(Control.REPLACE_DISK)) {
+            add(now -> DataLoss.toEvent(now, strike.id()));
+        }
         if (!(injection instanceof Injection.ClockSkew)) {
             hinderingStrikes.add(strike.id());
         }

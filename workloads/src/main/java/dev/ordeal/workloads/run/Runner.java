@@ -121,7 +121,7 @@ public final class Runner {
                         .exceptionally(this::handleFailedStart));
     }
 
-    /// Records what the cluster reports by itself: broken rules, planned deliveries, failed nodes, and logs that exceed their limit.
+    /// Records what the cluster reports by itself: broken rules, planned deliveries, failed nodes and steps, and logs that exceed their limit.
     private void listenToCluster() {
         // Record it after the step that broke the rule, not in the middle of it.
         Consumer<Breach> later = breach -> scheduler.after(0, () -> recorder.broken(breach));
@@ -129,7 +129,10 @@ public final class Runner {
         cluster.onPlannedDelivery(recorder::planned);
         cluster.onNodeFailure(this::recordNodeFailure);
         unused =
-                cluster.flood().thenApply(why -> stop.cutShortBecauseOf(new ClusterException(why)));
+                cluster.flood()
+                        .applyToEither(
+                                cluster.failedStep(),
+                                why -> stop.cutShortBecauseOf(new ClusterException(why)));
     }
 
     private void recordNodeFailure(NemesisEvent.NodeFailed failure) {

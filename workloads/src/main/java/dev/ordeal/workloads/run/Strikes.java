@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.fault.AtService;
+import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Moment;
@@ -336,7 +337,7 @@ final class Strikes {
     /// A fault of the leader hits the leader, whichever node has reached the trigger.
     private CompletableFuture<Long> makeAt(NodeId node, Strike strike) {
         Optional<Course> course =
-                load.isOver() || strike.fault().aimsAtTheLeader()
+                load.isOver() || needsLeader(strike)
                         ? Optional.empty()
                         : strike.aimedAt(node, cluster.targets());
         return course.isPresent()
@@ -381,7 +382,7 @@ final class Strikes {
         return target.thenCompose(leader -> {
             RandomGenerator random = new SplittableRandom(strike.choice());
             Optional<Course> course = strike.fault().aim(targets(strike), leader, random);
-            boolean lacksLeader = leader.isEmpty() && strike.fault().aimsAtTheLeader();
+            boolean lacksLeader = leader.isEmpty() && needsLeader(strike);
             String why =
                     lacksLeader ? "there is no leader" : "the cluster has too few nodes for it";
             boolean isLeader = reached.isEmpty() || strike.moment() == Moment.ELECTED;
@@ -479,7 +480,9 @@ final class Strikes {
                     if (probe.asExpected()) {
                         effective.add(strike.id());
                     }
-                    CompletableFuture<Void> end = load.waitUntil(began + part(strike, step.to()));
+                    // Steps may have waited for their turn, and take time themselves.
+                    long from = injection instanceof Injection.Steps ? scheduler.nanos() : began;
+                    CompletableFuture<Void> end = load.waitUntil(from + part(strike, step.to()));
                     CompletableFuture<Void> relief = reliefs.get(strike.id());
                     return relief == null ? end : end.runAfterEither(relief, () -> {});
                 })
@@ -522,13 +525,17 @@ final class Strikes {
         return cluster.heal(injection).thenApply(lifted -> scheduler.nanos() - began);
     }
 
+    private static boolean needsLeader(Strike strike) {
+        return strike.fault().aimsAtTheLeader() || strike.fault().needs().contains(Control.LEADER);
+    }
+
     /// Finds the current leader. If the strike needs a leader and there is none, it tries again until the time limit.
     private CompletableFuture<Optional<NodeId>> leader(Strike strike, long untilNanos) {
         return cluster.leaders()
                 .thenCompose(leaders -> {
                     var leader = NodeStatus.newestLeader(leaders).map(NodeStatus::node);
                     if (leader.isPresent()
-                            || !strike.fault().aimsAtTheLeader()
+                            || !needsLeader(strike)
                             || scheduler.nanos() >= untilNanos
                             || load.isOver()) {
                         return completedFuture(leader);

@@ -158,7 +158,8 @@ public final class RunCommand extends OrdealCommand {
                 "outside: lost, late, 429, 503 (for the stubs in ordeal.yaml)",
                 "rolling-laggard: leader, caught-up",
                 "membership: remove-one, remove-leader, transfer, several",
-                "replacement (only with --cluster sim)",
+                "replacement (a member leaves, loses its data, and joins again)",
+                "wipe: one, leader; only if named: follower (a member loses its data)",
                 "election-storm",
                 "network: slow, slow-link, flapping, duplicate (client requests), lossy (needs --cluster netns, containers or a simulation), reorder (needs --cluster netns or a simulation), throttled (needs --cluster netns), reset, late (both need --cluster virtual or one-jvm)",
                 "disk: flip, full, fail, slow (on real nodes, all but the first need root)",
@@ -166,7 +167,8 @@ public final class RunCommand extends OrdealCommand {
                 "power: one, leader, minority, all (a power failure, which loses unsynced writes; on real nodes, it needs root)",
                 "clock: fast, slow, jump, freeze; only if named: back, far-ahead, far-back; each also for the leader: leader-fast, …",
                 "tcp: split, small-buffers, break, forget; and power:silent (they need --cluster virtual or one-jvm)",
-                "--cluster sim supports all of these except upgrade, outside, throttled, reset, late, disk:fail, file, tcp, power:silent, and the clock faults that must be named."
+                "chore:NAME, and the names under faults in ordeal.yaml",
+                "--cluster sim supports all of these except chores, faults of your own, wipe, upgrade, outside, throttled, reset, late, disk:fail, file, tcp, power:silent, and the clock faults that must be named."
             })
     private String faults = "none";
 
@@ -513,8 +515,9 @@ public final class RunCommand extends OrdealCommand {
                             nodes == null
                                     ? running.usualNodes()
                                     : Math.clamp(nodes, 1, Services.MOST_NODES));
+            List<Fault> own = Faults.ownOf(running);
             List<Fault> possible =
-                    possible(kind, systemName, Faults.parse(faults, fault -> true, services));
+                    possible(kind, systemName, Faults.parse(faults, fault -> true, services, own));
             RunSpec calm =
                     new RunSpec(
                             new SystemSpec(
@@ -529,7 +532,7 @@ public final class RunCommand extends OrdealCommand {
                             stopOnViolation);
             return upgrade.apply(
                     calm,
-                    Faults.parse(faults, possible::contains, services),
+                    Faults.parse(faults, possible::contains, services, own),
                     List.of(new Upgrade(Upgrade.Style.ROLLING)));
         });
     }

@@ -44,12 +44,15 @@ final class KeyIndexTest {
                     entry("claims", "running.md#workloads"),
                     entry("database", "checks-without-code.md#the-database"),
                     entry("docker", "nodes.md#services"),
+                    entry("faults", "your-faults.md your-faults.md#steps"),
                     entry("http", "http-apis.md#common-settings"),
                     entry("bootstrap", "nodes.md#bootstrap-and-join"),
                     entry("join", "nodes.md#bootstrap-and-join"),
                     entry("leader", "nodes.md#leaders-and-members"),
                     entry("log", "nodes.md#failures-of-nodes nodes.md#what-the-program-asserts"),
-                    entry("members", "nodes.md#leaders-and-members"),
+                    entry(
+                            "members",
+                            "nodes.md#leaders-and-members your-faults.md#replacing-and-wiping-a-node"),
                     entry("operations", "operations.md operations.md#for-the-built-in-workloads"),
                     entry("outside", "outside.md outside.md#routes"),
                     entry("secrets", "requests.md#secrets"),
@@ -58,7 +61,7 @@ final class KeyIndexTest {
                             "services",
                             "nodes.md#services "
                                     + GENERAL_SECTIONS
-                                    + " nodes.md#leaders-and-members"),
+                                    + " nodes.md#leaders-and-members your-faults.md your-faults.md#steps"),
                     entry("settle", "checks-without-code.md#late-work"),
                     entry(
                             "tests",

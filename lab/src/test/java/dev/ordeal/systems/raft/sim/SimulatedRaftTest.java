@@ -96,6 +96,7 @@ final class SimulatedRaftTest {
     /// All but those that need messages with a size, connections, syncs that fail, a wall clock, or real files.
     static List<Fault> faults() {
         return Faults.all().stream()
+                .filter(fault -> !fault.needs().contains(Control.STEPS))
                 .filter(fault -> !fault.needs().contains(Control.THROTTLE))
                 .filter(fault -> !fault.needs().contains(Control.RESET))
                 .filter(fault -> !fault.needs().contains(Control.TCP))

@@ -21,7 +21,8 @@ public interface FaultStrategy {
                     new RollingAbsences(),
                     new StarvedThreads(),
                     new LateDeliveries(),
-                    new OutsideFailures());
+                    new OutsideFailures(),
+                    new DefinedSteps());
 
     /// How often it is drawn, beside the others.
     int weight(Window window);

@@ -123,6 +123,9 @@ public final class Weights {
     public static final List<String> ROLLING_KINDS =
             List.of("kill", "kill", "kill", "partition", "pause");
 
+    // DefinedSteps
+    public static final int DEFINED_STEPS = 20;
+
     // OutsideFailures
     public static final int OUTSIDE_FAILURES = 12;
 

@@ -103,7 +103,7 @@ final class GuidedPlansTest {
         for (; search.tries() < 30; learn(search)) {
             assertThat(search.plan(search.tries()).spec())
                     .usingRecursiveComparison()
-                    .ignoringFields("seed", "faults", "options")
+                    .ignoringFields("seed", "faults", "target.options")
                     .isEqualTo(given);
         }
     }

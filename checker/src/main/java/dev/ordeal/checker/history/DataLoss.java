@@ -1,0 +1,29 @@
+package dev.ordeal.checker.history;
+
+import dev.ordeal.checker.api.Internal;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Marks a strike that deletes the data of its nodes. The kind of a fault that a user has defined does not tell that.
+@Internal
+public final class DataLoss {
+
+    private static final String EVENT = "data-loss";
+
+    private DataLoss() {}
+
+    public static NemesisEvent toEvent(long timeNanos, int strikeId) {
+        return new NemesisEvent.Foreign(timeNanos, EVENT, Map.of("id", strikeId));
+    }
+
+    /// Returns the ids of the marked strikes.
+    public static Set<Integer> strikesIn(History history) {
+        return history.nemesis(NemesisEvent.Foreign.class)
+                .filter(event -> event.f().equals(EVENT))
+                .map(event -> event.value().get("id"))
+                .filter(Number.class::isInstance)
+                .map(id -> ((Number) id).intValue())
+                .collect(Collectors.toSet());
+    }
+}
