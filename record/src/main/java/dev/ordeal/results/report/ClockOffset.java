@@ -8,18 +8,20 @@ import java.util.List;
 ///
 /// @param firstNanos the offset when the fault began; negative if the clock was behind
 /// @param lastNanos the offset when it ended
+/// @param isConfirmed false if the probe has not seen it, as when the node was paused or down at that moment
 record ClockOffset(
         String node,
         long fromNanos,
         long toNanos,
         long firstNanos,
         long lastNanos,
+        boolean isConfirmed,
         String sentence) {
     static List<ClockOffset> allOf(Timeline timeline) {
         List<ClockOffset> offsets = new ArrayList<>();
         for (Timeline.Strike strike : timeline.struck()) {
             StrikeImpact.ClockError clock = strike.clock();
-            if (clock == null || Boolean.FALSE.equals(strike.effective())) {
+            if (clock == null) {
                 continue;
             }
             boolean jumpsOnce = strike.variant().contains("far-");
@@ -31,6 +33,7 @@ record ClockOffset(
                                 strike.toNanos(),
                                 jumpsOnce ? clock.offsetNanos() : 0,
                                 clock.offsetNanos(),
+                                !Boolean.FALSE.equals(strike.effective()),
                                 clock.sentence()));
             }
         }

@@ -150,6 +150,21 @@ final class NodeReportTest {
     }
 
     @Test
+    void aClockFaultThatCouldNotBeProbedIsPlottedAsUnconfirmed() throws IOException {
+        run.withStaleRead().withFastClock();
+        run.nemesis(
+                155,
+                "clock",
+                "'strike':150,'fault':'clock fast','phase':'probe','effective':false");
+
+        run.report("virtual", REGISTER);
+
+        assertThat(run.directory.report())
+                .content()
+                .contains("\"lastNanos\":50000000,\"isConfirmed\":false");
+    }
+
+    @Test
     void faultsAtOtherNodesAreListedOnlyIfShrinkingKeptThem() throws IOException {
         run.withStaleRead().withFastClock().strike(280, "pause", "one", "n3");
         assertThat(run.report("virtual", REGISTER).brief())

@@ -1,15 +1,17 @@
 (body, offsets, { svg, color, widthOf, at, span, withTip, fresh, redraws, scale, violations, axis, timePanel }) => {
-  const ROW = 56, TOP = 18, MAX_LABELS = 40;
-  const stage = timePanel(body, [[null, "what each fault added: ahead above the line, behind below it; repeated jumps are drawn as a slope"]]);
+  const ROW = 56, TOP = 18, MAX_LABELS = 40, MILLISECOND = 1e6;
+  const stage = timePanel(body, [[null, "what each fault added: ahead above the line, behind below it, on a logarithmic scale; repeated jumps are drawn as a slope; dashed if no probe has confirmed it"]]);
   const nodes = [...new Set(offsets.map((offset) => offset.node))].sort();
   const greatest = Math.max(1, ...offsets.map((offset) => Math.abs(offset.lastNanos)));
+  // On a linear scale, a jump by minutes would flatten a freeze of a second to nothing.
+  const heightOf = (nanos) => Math.sign(nanos) * Math.log1p(Math.abs(nanos) / MILLISECOND) / Math.log1p(greatest / MILLISECOND);
   redraws.push(() => {
     const width = stage.clientWidth || 1000, x = scale(width), bottom = TOP + nodes.length * ROW, clipId = fresh("clip");
     const plot = svg("g", { "clip-path": "url(#" + clipId + ")" });
     const picture = svg("svg", { width, height: bottom + 22, role: "img", "aria-label": "Clock offsets over time; the text report has the figures" },
       svg("defs", {}, svg("clipPath", { id: clipId }, svg("rect", { x: x.left, y: 0, width: x.right - x.left, height: bottom }))), plot);
     nodes.forEach((node, row) => {
-      const zero = TOP + (row + 0.5) * ROW, y = (nanos) => zero - nanos / greatest * (ROW / 2 - 2);
+      const zero = TOP + (row + 0.5) * ROW, y = (nanos) => zero - heightOf(nanos) * (ROW / 2 - 2);
       picture.append(svg("text", { x: x.left - 10, y: zero + 4, "text-anchor": "end", "font-size": 12.5, "font-weight": 650 }, node));
       plot.append(svg("line", { x1: x.left, x2: x.right, y1: zero, y2: zero, stroke: color("line") }));
       let labelEnd = -Infinity;
@@ -18,12 +20,12 @@
       for (const offset of ofNode) {
         const left = x(offset.fromNanos), right = x(offset.toNanos), isBehind = offset.lastNanos < 0;
         const label = (isBehind ? "−" : "+") + span(Math.abs(offset.lastNanos));
-        const shape = svg("g", {}, svg("path", { d: `M${left},${zero} V${y(offset.firstNanos)} L${right},${y(offset.lastNanos)} V${zero}`, fill: color("other"), "fill-opacity": 0.25, stroke: color("other"), "stroke-width": 1.5 }));
+        const shape = svg("g", {}, svg("path", { d: `M${left},${zero} V${y(offset.firstNanos)} L${right},${y(offset.lastNanos)} V${zero}`, fill: color("other"), "fill-opacity": offset.isConfirmed ? 0.25 : 0, "stroke-dasharray": offset.isConfirmed ? "none" : "4 3", stroke: color("other"), "stroke-width": 1.5 }));
         if (hasRoomForLabels && right - widthOf(label, 11.5) > labelEnd) {
           shape.append(svg("text", { class: "small", x: right, y: zero + (isBehind ? -4 : 13), "text-anchor": "end" }, label));
           labelEnd = right + 6;
         }
-        plot.append(withTip(shape, [node + ": " + offset.sentence, at(offset.fromNanos) + " to " + at(offset.toNanos)]));
+        plot.append(withTip(shape, [node + ": " + offset.sentence + (offset.isConfirmed ? "" : " (not confirmed by a probe)"), at(offset.fromNanos) + " to " + at(offset.toNanos)]));
       }
     });
     violations(plot, x, bottom);
