@@ -141,7 +141,7 @@ public record RecordDigests(String ended, Map<String, Digest> files) {
                     StoredJson.JSON.writeValueAsString(digests) + "\n");
         } catch (IOException e) {
             throw new RecordException(
-                    "cannot write the end of the record in %s (%s): free some space"
+                    "cannot write the end of the record in %s (%s): free some space, and then check what was recorded with ordeal check"
                             .formatted(directory.path(), e.getMessage()),
                     e);
         }

@@ -14,13 +14,23 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
-/// Notices when the disk of a record fills up. It holds back some megabytes until then, so that the run can still finish its history
-/// and write its report. The reserve is a file without a name, which the system frees also if Ordeal is killed.
+/// Notices when the disk of a record fills up. It holds back some megabytes, so that the run can still finish its history and write its
+/// report. The reserves are files without a name, which the system frees also if Ordeal is killed.
+///
+/// Whoever has filled the disk may still be writing, so each reserve is freed only when it is needed. Close the watch after the nodes
+/// have ended, and just before the report is written.
 final class DiskWatch implements AutoCloseable {
-    private static final int RESERVE_BYTES = 8 << 20;
+    private static final int REPORT_BYTES = 7 << 20;
+
+    /// How often a write to the history can be repeated. Each time, a reserve of [#PROBE_BYTES] is freed.
+    private static final int HISTORY_RESERVES = 4;
+
     private static final int PROBE_BYTES = 256 << 10;
     private static final long INTERVAL_NANOS = 250_000_000;
 
@@ -28,19 +38,24 @@ final class DiskWatch implements AutoCloseable {
     private static final long MARGIN_NANOS = 1_000_000_000;
 
     private final Path directory;
-    private final Incidents incidents;
-    private final Optional<FileChannel> reserve;
+    private final Incidents incidents = new Incidents();
+    private final Optional<FileChannel> reportReserve;
+    private final Queue<FileChannel> historyReserves = new ConcurrentLinkedQueue<>();
     private final Thread thread;
     private volatile long lastFreeNanos = System.nanoTime();
 
-    DiskWatch(Path directory, Incidents incidents) {
+    DiskWatch(Path directory) {
         this.directory = directory;
-        this.incidents = incidents;
-        reserve = allocate(RESERVE_BYTES);
+        for (int i = 0; i < HISTORY_RESERVES; i++) {
+            allocate(PROBE_BYTES).ifPresent(historyReserves::add);
+        }
+        reportReserve = allocate(REPORT_BYTES);
         thread = Thread.ofPlatform().daemon().name("disk").unstarted(this::watch);
     }
 
-    void start() {
+    /// Begins to watch. The listener is called on any thread.
+    void start(Consumer<Incident> listener) {
+        incidents.onIncident(listener);
         thread.start();
     }
 
@@ -68,15 +83,16 @@ final class DiskWatch implements AutoCloseable {
         return probe.isEmpty();
     }
 
+    /// Frees one reserve, and reports the incident.
     private void reportFull() {
-        reserve.ifPresent(DiskWatch::free);
+        Optional.ofNullable(historyReserves.poll()).ifPresent(DiskWatch::free);
         incidents.report(
                 Incident.Kind.DISK_FULL,
                 lastFreeNanos - MARGIN_NANOS,
-                "the disk of %s is full: free some space".formatted(directory));
+                "the disk of %s is full".formatted(directory));
     }
 
-    /// Opens a new file of the record. A write that fails is repeated in the space of the reserve.
+    /// Opens a new file of the record. A write that fails is repeated in the space of a reserve.
     OutputStream open(Path file) {
         RandomAccessFile out =
                 ClusterException.attempt(
@@ -142,6 +158,7 @@ final class DiskWatch implements AutoCloseable {
     @Override
     public void close() {
         thread.interrupt();
-        reserve.ifPresent(DiskWatch::free);
+        historyReserves.forEach(DiskWatch::free);
+        reportReserve.ifPresent(DiskWatch::free);
     }
 }

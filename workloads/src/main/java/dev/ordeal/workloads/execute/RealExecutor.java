@@ -7,7 +7,6 @@ import dev.ordeal.checker.history.Incident;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.EventLoop;
-import dev.ordeal.nemesis.cluster.Incidents;
 import dev.ordeal.nemesis.cluster.SuspensionWatch;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordDigests;
@@ -65,9 +64,10 @@ record RealExecutor(Cancellation cancellation) implements Executor {
             session.writeFacts(originNanos);
             Cluster cluster = session.createCluster(loop);
             Cancellation.Registration hurry = cancellation.onCancel(cluster::hurry);
-            try (hurry) {
+            try (hurry;
+                    DiskWatch disk = new DiskWatch(session.directory().path())) {
                 try {
-                    runWatched(session, cluster, loop, originNanos);
+                    runWatched(session, cluster, disk, loop, originNanos);
                 } finally {
                     close(cluster, session);
                 }
@@ -79,26 +79,23 @@ record RealExecutor(Cancellation cancellation) implements Executor {
     }
 
     /// Runs the plan, and passes the failures of the engine, the disk and Ordeal's own process to the runner.
-    private void runWatched(Session session, Cluster cluster, EventLoop loop, long originNanos) {
-        Incidents ofDisk = new Incidents();
-        try (DiskWatch disk = new DiskWatch(session.directory().path(), ofDisk)) {
-            session.withRunner(
-                    new HistoryWriter(disk.open(session.directory().history())),
-                    cluster,
-                    loop,
-                    originNanos,
-                    runner -> {
-                        Consumer<Incident> onLoop =
-                                incident -> loop.after(0, () -> runner.recordIncident(incident));
-                        cluster.onIncident(runner::recordIncident);
-                        ofDisk.onIncident(onLoop);
-                        disk.start();
-                        SuspensionWatch suspensions = new SuspensionWatch(onLoop);
-                        try (suspensions) {
-                            startAndRun(session, runner, loop);
-                        }
-                    });
-        }
+    private void runWatched(
+            Session session, Cluster cluster, DiskWatch disk, EventLoop loop, long originNanos) {
+        session.withRunner(
+                new HistoryWriter(disk.open(session.directory().history())),
+                cluster,
+                loop,
+                originNanos,
+                runner -> {
+                    Consumer<Incident> onLoop =
+                            incident -> loop.after(0, () -> runner.recordIncident(incident));
+                    cluster.onIncident(runner::recordIncident);
+                    disk.start(onLoop);
+                    SuspensionWatch suspensions = new SuspensionWatch(onLoop);
+                    try (suspensions) {
+                        startAndRun(session, runner, loop);
+                    }
+                });
     }
 
     /// The record is complete by now, so a failure here does not cost the run its verdict.
