@@ -112,7 +112,7 @@ start() {
   for option in $defaults; do overridden "$option" || tuning="$tuning $option"; done
   # The command in messages: only the name, if the PATH contains it. ordeal-docker passes its own name.
   case ":$PATH:" in *":${0%/*}:"*) program=${0##*/} ;; *) program=$0 ;; esac
-  set -- -cp "$class_path" -Dordeal.home="$home" -Dordeal.program="${ORDEAL_PROGRAM:-$program}" -Dlogback.configurationFile=logback-ordeal.xml dev.ordeal.workloads.cli.Ordeal "$@"
+  set -- -cp "$class_path" -Dordeal.home="$home" -Dordeal.program="${ORDEAL_PROGRAM:-$program}" -Dlogback.configurationFile=logback-ordeal.xml -Dslf4j.internal.verbosity=ERROR dev.ordeal.workloads.cli.Ordeal "$@"
   # Java can tell whether its standard output is a terminal, but not its standard error.
   if [ -t 2 ]; then set -- -Dordeal.stderr.terminal=true "$@"; fi
   # An archive that does not fit is passed over without a word. The JVM refuses one beside these options.

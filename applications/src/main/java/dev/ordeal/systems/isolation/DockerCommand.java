@@ -1,5 +1,6 @@
 package dev.ordeal.systems.isolation;
 
+import dev.ordeal.nemesis.cluster.Deadline;
 import dev.ordeal.systems.fetch.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,7 +10,7 @@ import java.util.stream.Stream;
 
 /// The command `docker`, which uses the user's context and credentials.
 public final class DockerCommand {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration LIMIT = Deadline.LIMIT.multipliedBy(2);
 
     private DockerCommand() {}
 

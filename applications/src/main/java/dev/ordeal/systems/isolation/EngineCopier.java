@@ -1,5 +1,6 @@
 package dev.ordeal.systems.isolation;
 
+import dev.ordeal.nemesis.cluster.Deadline;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.systems.image.BuiltImages;
 import java.io.File;
@@ -10,8 +11,10 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /// Copies directories into volumes with `docker cp`, through containers that never start. The original is mounted read-only. This
@@ -25,6 +28,8 @@ final class EngineCopier {
 
     /// A tar stream has a header and padding for each file.
     private static final long MAX_STREAM_BYTES = 2 * BindMounts.MAX_BYTES;
+
+    private static final Duration STREAM_LIMIT = Deadline.LIMIT.multipliedBy(10);
 
     private final ProjectResources resources;
     private int copies;
@@ -97,6 +102,14 @@ final class EngineCopier {
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(errors))
                         .start();
+        // A read from a process has no deadline of its own, but ends when the process does.
+        var unused =
+                writer.onExit()
+                        .orTimeout(STREAM_LIMIT.toSeconds(), TimeUnit.SECONDS)
+                        .exceptionally(late -> {
+                            reader.destroyForcibly();
+                            return writer.destroyForcibly();
+                        });
         try {
             try (InputStream tar = reader.getInputStream();
                     OutputStream out = writer.getOutputStream()) {
@@ -112,7 +125,7 @@ final class EngineCopier {
                 }
             }
             if (reader.waitFor() != 0 || writer.waitFor() != 0) {
-                throw new IOException("docker cp failed");
+                throw new IOException("docker cp failed, or did not end in time");
             }
         } catch (IOException e) {
             throw new IOException(

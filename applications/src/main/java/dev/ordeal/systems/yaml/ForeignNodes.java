@@ -22,7 +22,7 @@ abstract class ForeignNodes {
     private static final Duration LIMIT = Deadline.LIMIT;
 
     /// `stop` waits for the grace period of the node.
-    private static final Duration STOP_LIMIT = Duration.ofHours(1);
+    private static final Duration STOP_LIMIT = LIMIT.multipliedBy(10);
 
     static final List<String> DOCKER_START = List.of("docker", "start", "{container}");
 

@@ -78,6 +78,9 @@ final class AttachedHost extends PublishedHost<String> {
         commands = new AttachedCommands(incidents, engine == null ? null : calls);
         network =
                 inContainers.filter(InContainers::cutsLinksItself).isPresent() ? null : containers;
+        if (containers != null && network == null) {
+            containers.disturbances().allowDisconnections();
+        }
     }
 
     @Override
@@ -159,14 +162,14 @@ final class AttachedHost extends PublishedHost<String> {
     @Override
     public void requireOwnEnd(NodeId node) {
         if (containers != null) {
-            containers.requireOwnEnd(node);
+            containers.disturbances().requireOwnEnd(node);
         }
     }
 
     @Override
-    public void requireNotPaused(NodeId node) {
-        if (containers != null && life(node) == Life.PAUSED) {
-            throw containers.failPaused(node);
+    public void requireUndisturbed(NodeId node) {
+        if (containers != null) {
+            containers.disturbances().requireUndisturbed(node);
         }
     }
 
@@ -174,6 +177,7 @@ final class AttachedHost extends PublishedHost<String> {
     public Life recentLife(NodeId node) {
         if (containers != null) {
             containers.repairHelper(node);
+            containers.disturbances().inspectIfDue(node);
         }
         return life(node);
     }
@@ -239,12 +243,18 @@ final class AttachedHost extends PublishedHost<String> {
 
     @Override
     public void pause(NodeId node) {
+        if (containers != null) {
+            containers.disturbances().notePausing(node);
+        }
         act("pause", () -> system.pause(node), node);
     }
 
     @Override
     public void resume(NodeId node) {
         act("resume", () -> system.resume(node), node);
+        if (containers != null) {
+            containers.disturbances().noteResumed(node);
+        }
     }
 
     private ContainerFiles filesOf(NodeId node, String directory) throws IOException {

@@ -455,7 +455,7 @@ public final class LiveCluster implements Cluster {
         List<NodeId> running = nodes().stream().filter(lives::isRunning).toList();
         return workers.await(() -> {
             try {
-                running.forEach(host::requireNotPaused);
+                running.forEach(host::requireUndisturbed);
                 watch.settle();
             } catch (ClusterException e) {
                 String why = "the nodes could not be checked at the end: " + e.getMessage();

@@ -171,8 +171,9 @@ public interface NodeHost extends Shells, AutoCloseable {
     /// Throws [ClusterException.EnvironmentFailed] if a node that should run was ended by somebody else. Called when it is found dead.
     default void requireOwnEnd(NodeId node) {}
 
-    /// Throws [ClusterException.EnvironmentFailed] if somebody else has left the node paused. Called at the end of the run.
-    default void requireNotPaused(NodeId node) {}
+    /// Throws [ClusterException.EnvironmentFailed] if somebody else has paused a running node, or has disconnected it. Called at the end
+    /// of the run.
+    default void requireUndisturbed(NodeId node) {}
 
     /// Where it reports failures of its environment; empty if it depends on no engine and no commands.
     default Optional<Incidents> incidents() {

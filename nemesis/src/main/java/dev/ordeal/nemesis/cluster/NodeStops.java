@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.cluster;
 
+import dev.ordeal.checker.history.Incident;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.fault.Injection;
@@ -81,7 +82,7 @@ final class NodeStops {
         long began = System.nanoTime();
         TestedSystem system = spec.systemOf(node);
         if (system instanceof Attached attached) {
-            attached.stop(node);
+            runStopCommand(attached, node);
             return "%s was stopped in %s: %s"
                     .formatted(node, seconds(System.nanoTime() - began), host.exit(node));
         }
@@ -105,6 +106,16 @@ final class NodeStops {
                                 stop.signalName(),
                                 host.exit(node))
                 : node + " was killed by another fault while it shut down";
+    }
+
+    private void runStopCommand(Attached system, NodeId node) throws IOException {
+        try {
+            system.stop(node);
+        } catch (Deadline.Exceeded e) {
+            throw host.incidents()
+                    .orElseThrow()
+                    .fail(Incident.Kind.CONTROL_LOST, String.valueOf(e.getMessage()));
+        }
     }
 
     private static String seconds(long nanos) {

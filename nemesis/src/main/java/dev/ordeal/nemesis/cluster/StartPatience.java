@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Decides how long to wait for starting nodes: one interval, and more while they write files, because a busy machine may need minutes.
-/// After [#MAX_INTERVALS] it is over. An interval that the user chose, other than the usual one, is exact.
+/// After [#MAX_INTERVALS] it is over. An interval that the user chose, other than the usual one, is exact. An interval in which Ordeal
+/// itself was suspended does not count.
 public final class StartPatience {
     public static final int MAX_INTERVALS = 10;
 
@@ -30,6 +31,10 @@ public final class StartPatience {
 
     public boolean isOver(long nowNanos) {
         if (nowNanos < deadlineNanos) {
+            return false;
+        }
+        if (SuspensionWatch.wasSuspendedSince(deadlineNanos - interval.toNanos())) {
+            deadlineNanos = nowNanos + interval.toNanos();
             return false;
         }
         long now = written();

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
@@ -14,23 +16,45 @@ public final class SuspensionWatch implements AutoCloseable {
     private static final long INTERVAL_NANOS = 250_000_000;
     private static final long MIN_SUSPENSION_NANOS = 5_000_000_000L;
 
+    private static final Set<SuspensionWatch> OPEN = ConcurrentHashMap.newKeySet();
+
     private final Thread thread;
 
-    /// Begins to watch. The listener is called on the watch's thread, with times of [System#nanoTime]
+    /// When the watch's thread last ran.
+    private volatile long lastNanos = System.nanoTime();
+
+    /// When the last suspension ended.
+    private volatile long resumedNanos = Long.MIN_VALUE;
+
+    /// Begins to watch. The listener is called on the watch's thread, with times of [System#nanoTime].
     public SuspensionWatch(Consumer<Incident> listener) {
         thread = Thread.ofPlatform().daemon().name("suspension").start(() -> watch(listener));
+        OPEN.add(this);
     }
 
-    private static void watch(Consumer<Incident> listener) {
-        long lastNanos = System.nanoTime();
+    /// Whether a suspension has ended after this time, even one that is not reported yet. Always false in simulation, which has no
+    /// watch.
+    static boolean wasSuspendedSince(long nanos) {
+        return OPEN.stream()
+                .anyMatch(watch ->
+                        System.nanoTime() - watch.lastNanos > MIN_SUSPENSION_NANOS
+                                || watch.resumedNanos > nanos);
+    }
+
+    private void watch(Consumer<Incident> listener) {
         long lastWaitNanos = readCpuWaitNanos();
         while (!Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(INTERVAL_NANOS);
             long nanos = System.nanoTime();
             long waitNanos = readCpuWaitNanos();
-            findSuspension(lastNanos, nanos, waitNanos - lastWaitNanos).ifPresent(listener);
+            Optional<Incident> suspension =
+                    findSuspension(lastNanos, nanos, waitNanos - lastWaitNanos);
+            if (suspension.isPresent()) {
+                resumedNanos = nanos;
+            }
             lastNanos = nanos;
             lastWaitNanos = waitNanos;
+            suspension.ifPresent(listener);
         }
     }
 
@@ -56,6 +80,7 @@ public final class SuspensionWatch implements AutoCloseable {
 
     @Override
     public void close() {
+        OPEN.remove(this);
         thread.interrupt();
     }
 }

@@ -53,15 +53,13 @@ public final class ContainerFaults implements AutoCloseable {
 
     private static final long RETRY_NANOS = 200_000_000;
 
-    /// The age of an event is known only up to the time that the engine took to list it.
-    private static final long AGE_MARGIN_NANOS = 1_000_000_000;
-
     /// The attempts for a node that never had a helper, and perhaps cannot have one.
     private static final int FIRST_ATTEMPTS = 2;
 
     private final ContainerEngine engine;
     private final Map<String, String> labels;
     private final Incidents incidents;
+    private final DisturbanceWatch disturbances;
     private final ShiftedClocks clocks = new ShiftedClocks();
     private final Map<NodeId, Node> nodes = new ConcurrentSkipListMap<>();
     private final AtomicInteger nodeCount = new AtomicInteger();
@@ -113,6 +111,7 @@ public final class ContainerFaults implements AutoCloseable {
         this.engine = engine;
         this.labels = labels;
         this.incidents = incidents;
+        this.disturbances = new DisturbanceWatch(engine, incidents);
     }
 
     private String image() throws IOException {
@@ -157,6 +156,10 @@ public final class ContainerFaults implements AutoCloseable {
         return clocks;
     }
 
+    public DisturbanceWatch disturbances() {
+        return disturbances;
+    }
+
     /// Whether the node's helper runs. It ends with the node, if that has a PID namespace of its own.
     boolean hasHelper(NodeId id) {
         Node node = nodes.get(id);
@@ -180,10 +183,12 @@ public final class ContainerFaults implements AutoCloseable {
         try {
             closeHelper(node);
             node.started = null;
+            disturbances.forget(id);
             if (!closed) {
                 Inspection found = engine.inspect(container);
                 node.started = found.state();
                 node.isDown = false;
+                disturbances.noteStarted(id, found);
                 takeOver(node, ContainerAddresses.assigned(found.addresses()));
                 provideHelper(id, node, found);
             }
@@ -299,40 +304,6 @@ public final class ContainerFaults implements AutoCloseable {
                     beganNanos,
                     "the helper container of %s failed, and was started again".formatted(id));
         }
-    }
-
-    /// See [dev.ordeal.nemesis.cluster.NodeHost#requireOwnEnd].
-    public void requireOwnEnd(NodeId id) {
-        Node node = nodes.get(id);
-        State started = node == null ? null : node.started;
-        if (started == null) {
-            return;
-        }
-        Optional<EndOfContainer.Outside> outside;
-        try {
-            State now = inspectIfPresent(started.id()).map(Inspection::state).orElse(null);
-            if (now != null && now.isRunning() && now.startedAt().equals(started.startedAt())) {
-                return; // A user's command has found the program dead inside its container.
-            }
-            outside =
-                    EndOfContainer.explain(
-                            id, started.id(), engine.events(started.startedAt()), now);
-        } catch (IOException e) {
-            throw incidents.fail(
-                    Kind.ENGINE_FAILED,
-                    "%s has ended, and the Docker engine does not tell who ended it (%s)"
-                            .formatted(id, EngineCalls.describe(e)));
-        }
-        if (outside.isPresent()) {
-            long fromNanos = System.nanoTime() - outside.get().age().toNanos() - AGE_MARGIN_NANOS;
-            throw incidents.fail(outside.get().kind(), fromNanos, outside.get().sentence());
-        }
-    }
-
-    /// Reports that a node is paused although no fault is in force, and returns the exception for the caller.
-    public ClusterException failPaused(NodeId id) {
-        return incidents.fail(
-                Kind.NODE_DISTURBED, "the container of %s was paused from outside".formatted(id));
     }
 
     /// The engine may have given it the address of a node that is down.
@@ -491,6 +462,8 @@ public final class ContainerFaults implements AutoCloseable {
                 && (node.started == null
                         || ClusterException.attempt(what, () -> inspectIfRunning(node))
                                 .isPresent())) {
+            // A disconnected network takes the helper's routes with it.
+            disturbances.requireUndisturbed(id);
             throw new ClusterException(
                     "the links of %s cannot be changed: %s".formatted(id, failure.getMessage()),
                     failure);

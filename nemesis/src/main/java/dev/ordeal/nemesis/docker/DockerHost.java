@@ -356,8 +356,13 @@ final class DockerHost extends PublishedHost<String> {
         } catch (CancellationException | ClusterException.EnvironmentFailed e) {
             throw e;
         } catch (RuntimeException e) {
+            // The engine is at fault if the same container has run before, or if the container or
+            // its image has disappeared.
+            if (e instanceof NotFoundException missing && needsContainer) {
+                throw failEngine("start " + node, missing);
+            }
             if (!needsContainer && e instanceof DockerException) {
-                throw e; // The same container has run before, so the engine is at fault.
+                throw e;
             }
             String reason = EngineCalls.describe(EngineCalls.root(e));
             String advice =
@@ -653,6 +658,7 @@ final class DockerHost extends PublishedHost<String> {
 
     @Override
     public void pause(NodeId node) {
+        faults().disturbances().notePausing(node);
         Lock noCommandStarts = pauseLock(node).writeLock();
         noCommandStarts.lock();
         try {
@@ -691,6 +697,7 @@ final class DockerHost extends PublishedHost<String> {
     @Override
     public void resume(NodeId node) {
         control(node, "resume", () -> thaw(node));
+        faults().disturbances().noteResumed(node);
     }
 
     private void thaw(NodeId node) {
@@ -831,19 +838,27 @@ final class DockerHost extends PublishedHost<String> {
     @Override
     public Life recentLife(NodeId node) {
         faults().repairHelper(node);
+        faults().disturbances().inspectIfDue(node);
         return faults().hasHelper(node) ? Life.RUNNING : life(node);
+    }
+
+    /// These containers have no restart policy, so a restart is always an incident.
+    @Override
+    public boolean cameBack(NodeId node) {
+        if (!faults().hasHelper(node)) {
+            faults().disturbances().requireNoRestart(node);
+        }
+        return false;
     }
 
     @Override
     public void requireOwnEnd(NodeId node) {
-        faults().requireOwnEnd(node);
+        faults().disturbances().requireOwnEnd(node);
     }
 
     @Override
-    public void requireNotPaused(NodeId node) {
-        if (life(node) == Life.PAUSED) {
-            throw faults().failPaused(node);
-        }
+    public void requireUndisturbed(NodeId node) {
+        faults().disturbances().requireUndisturbed(node);
     }
 
     @Override

@@ -39,15 +39,19 @@ final class EndOfContainer {
     static Optional<Outside> explain(NodeId node, String id, EventLog log, @Nullable State state) {
         List<Event> own =
                 log.events().stream().filter(event -> event.container().equals(id)).toList();
-        boolean hasRestarted = !has(own, "start") && log.events().size() < NEARLY_FULL;
+        List<Event> beforeEnd =
+                own.stream().takeWhile(event -> !event.action().equals("die")).toList();
+        // After a restart of the engine, a restart policy may have started the container again.
+        boolean isStartOfNextLife = state != null && state.isRunning() && !has(own, "die");
+        boolean hasRestarted =
+                (!has(beforeEnd, "start") || isStartOfNextLife)
+                        && log.events().size() < NEARLY_FULL;
         if (hasRestarted) {
             return outside(
                     Kind.ENGINE_LOST,
                     RESTART_AGE,
                     "the Docker engine has restarted, which ended " + node);
         }
-        List<Event> beforeEnd =
-                own.stream().takeWhile(event -> !event.action().equals("die")).toList();
         boolean wasStopped = has(own, "stop");
         Optional<Event> signal =
                 beforeEnd.stream()
@@ -56,7 +60,12 @@ final class EndOfContainer {
                                         && (wasStopped || ENDING_SIGNALS.contains(event.signal())))
                         .findFirst();
         if (signal.isPresent()) {
-            String how = state == null || has(own, "destroy") ? "removed" : "stopped";
+            // `docker rm -f` first kills the container, and may not have removed it yet.
+            String ending =
+                    signal.get().signal().equals("9") && !wasStopped
+                            ? "killed or removed"
+                            : "stopped";
+            String how = state == null || has(own, "destroy") ? "removed" : ending;
             return outside(
                     Kind.NODE_DISTURBED,
                     Duration.between(signal.get().time(), log.now()),
@@ -64,11 +73,7 @@ final class EndOfContainer {
                             .formatted(node, how));
         }
         if (!has(own, "die")) {
-            return outside(
-                    Kind.ENGINE_FAILED,
-                    Duration.ZERO,
-                    "%s has ended, and the Docker engine does not tell who ended it"
-                            .formatted(node));
+            return Optional.of(ofUnknownCause(node, "its events do not show the end"));
         }
         if (state != null && state.wasOutOfMemory() && !state.hasMemoryLimit()) {
             return outside(
@@ -78,6 +83,15 @@ final class EndOfContainer {
                             .formatted(node));
         }
         return Optional.empty();
+    }
+
+    /// Describes an end that may or may not be the program's own. It counts as an incident, since a false alarm would store a bug.
+    static Outside ofUnknownCause(NodeId node, String reason) {
+        return new Outside(
+                Kind.NODE_DISTURBED,
+                RESTART_AGE,
+                "%s has ended, and the Docker engine does not tell who ended it (%s)"
+                        .formatted(node, reason));
     }
 
     private static boolean has(List<Event> events, String action) {

@@ -29,6 +29,11 @@ public final class EngineCalls {
     /// The deadline after an interrupt. Stopping a container takes two seconds of it.
     private static final Duration HURRIED = Duration.ofSeconds(8);
 
+    /// After an interrupt, a call that takes longer than this is given up unless the engine answers a ping within [#HURRIED_PING].
+    private static final Duration HURRIED_WITHOUT_PING = Duration.ofSeconds(2);
+
+    private static final Duration HURRIED_PING = Duration.ofSeconds(3);
+
     /// The limit for building or pulling an image.
     private static final Duration LONG_LIMIT = Duration.ofHours(1);
 
@@ -200,7 +205,7 @@ public final class EngineCalls {
         long beganNanos = System.nanoTime();
         FutureTask<T> call = begin(request);
         try {
-            for (int round = 1; !awaitEnd(call, limit); round++) {
+            for (int round = 1; !awaitResponse(call); round++) {
                 requireEngine();
                 if (isHurried
                         || round == OVERLOADED_DEADLINES
@@ -223,10 +228,22 @@ public final class EngineCalls {
         return call;
     }
 
+    /// Returns whether the call ended within its deadline.
+    private boolean awaitResponse(Future<?> call) {
+        if (awaitEnd(call, limit, HURRIED_WITHOUT_PING) || !isHurried) {
+            return call.isDone();
+        }
+        return answersPing()
+                ? awaitEnd(call, limit, HURRIED.minus(HURRIED_WITHOUT_PING))
+                : call.isDone();
+    }
+
     /// Returns whether the call ended in time. It keeps an interrupt for the caller.
-    private boolean awaitEnd(Future<?> call, Duration patience) {
+    ///
+    /// @param hurriedPatience the limit once the user has interrupted the run
+    private boolean awaitEnd(Future<?> call, Duration patience, Duration hurriedPatience) {
         Deadline usual = Deadline.after(patience);
-        Deadline hurried = Deadline.after(HURRIED);
+        Deadline hurried = Deadline.after(hurriedPatience);
         boolean wasLost = loss != null;
         boolean wasInterrupted = false;
         while (!call.isDone()
@@ -264,7 +281,8 @@ public final class EngineCalls {
         }
         FutureTask<?> call = begin(request);
         boolean hasAnswered =
-                awaitEnd(call, reconnectLimit) && call.state() == Future.State.SUCCESS;
+                awaitEnd(call, reconnectLimit, HURRIED_PING)
+                        && call.state() == Future.State.SUCCESS;
         call.cancel(true);
         return hasAnswered;
     }
@@ -291,11 +309,13 @@ public final class EngineCalls {
     }
 
     private ClusterException loseConnection(long beganNanos, Throwable cause) {
+        // Which command has noticed it does not matter.
+        String reason =
+                describe(root(cause)).replaceFirst("^docker .*? (failed|exit code \\d+): ", "");
         return lose(
                 Kind.ENGINE_LOST,
                 beganNanos,
-                "the connection to the Docker engine was lost (%s)"
-                        .formatted(describe(root(cause))));
+                "the connection to the Docker engine was lost (%s)".formatted(reason));
     }
 
     private ClusterException lose(Kind kind, long beganNanos, String sentence) {

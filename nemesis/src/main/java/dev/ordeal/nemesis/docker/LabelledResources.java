@@ -47,7 +47,7 @@ record LabelledResources(String run, Path directory) {
                         .dockerHost(config.getDockerHost())
                         .sslConfig(config.getSSLConfig())
                         .build();
-        return DockerClientImpl.getInstance(config, http);
+        return DockerClientImpl.getInstance(config, new VersionedHttpClient(http));
     }
 
     Map<String, String> labels() {

@@ -37,9 +37,8 @@ record RunNetworks(String peers, String subnet, String clients) {
                     isSubnetTaken(e) || reason.contains("address pool")
                             ? ": remove unused ones with docker network prune"
                             : "";
-            throw new ClusterException(
-                    "the Docker engine cannot create a network (%s)%s".formatted(reason, advice),
-                    e);
+            throw new ClusterException.EnvironmentFailed(
+                    "the Docker engine cannot create a network (%s)%s".formatted(reason, advice));
         }
     }
 

@@ -26,7 +26,7 @@ final class EndOfContainerTest {
         "a crash,                         start die,                     0,   ended,     ",
         "a crash after a reload,          start kill:1 die,              0,   ended,     ",
         "a crash and a later removal,     start die destroy,             0,   removed,   ",
-        "a crash and a restart by policy, start die start,               0,   ended,     ",
+        "a crash and a restart by policy, start die start,               0,   running,   ",
         "a crash on a busy engine,        die,                           255, ended,     ",
         "its own memory limit,            start oom die,                 0,   limited,   ",
         "the memory of the machine,       start oom die,                 0,   unlimited, NODE_DISTURBED",
@@ -36,7 +36,9 @@ final class EndOfContainerTest {
         "docker rm -f,                    start kill:9 die destroy,      0,   removed,   NODE_DISTURBED",
         "a restart of the engine,         '',                            3,   ended,     ENGINE_LOST",
         "an end at the engine's start,    die,                           3,   ended,     ENGINE_LOST",
-        "forgotten events,                '',                            256, ended,     ENGINE_FAILED"
+        "a start by policy after that,    start,                         3,   running,   ENGINE_LOST",
+        "an end and a start by policy,    die start,                     3,   running,   ENGINE_LOST",
+        "forgotten events,                '',                            256, ended,     NODE_DISTURBED"
     })
     void theEventsTellWhoEndedAContainer(
             String story, String actions, int otherEvents, String state, @Nullable Kind expected) {
@@ -59,7 +61,7 @@ final class EndOfContainerTest {
                         ? null
                         : new State(
                                 ID,
-                                false,
+                                state.equals("running"),
                                 false,
                                 Instant.EPOCH,
                                 state.endsWith("limited"),
