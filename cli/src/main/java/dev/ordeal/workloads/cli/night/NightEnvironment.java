@@ -104,7 +104,9 @@ final class NightEnvironment implements AutoCloseable {
     /// @param hasTime whether the run would still fit into the night
     /// @return false if the engine does not answer
     boolean awaitEngine(RunSpec spec, BooleanSupplier hasTime) throws InterruptedException {
-        for (int attempt = 0; DockerEngine.isAway(spec); attempt++) {
+        long beganNanos = System.nanoTime();
+        int attempt = 0;
+        for (; DockerEngine.isAway(spec); attempt++) {
             if (!hasTime.getAsBoolean() || (!hasEngineAnswered && ++firstPolls > MAX_FIRST_POLLS)) {
                 return false;
             }
@@ -112,6 +114,11 @@ final class NightEnvironment implements AutoCloseable {
                 out.println("waiting for the Docker engine");
             }
             Thread.sleep(POLL);
+        }
+        if (attempt > 0) {
+            noteIncident(
+                    "the Docker engine was down, and answers again after a wait of %s s"
+                            .formatted((System.nanoTime() - beganNanos) / 1_000_000_000));
         }
         return true;
     }
