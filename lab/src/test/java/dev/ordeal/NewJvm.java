@@ -90,6 +90,7 @@ public final class NewJvm {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         command.add("-Dlogback.configurationFile=logback-ordeal.xml");
+        command.add("-Dslf4j.internal.verbosity=ERROR");
         command.addAll(List.of("-cp", classPath, main.getName()));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command);

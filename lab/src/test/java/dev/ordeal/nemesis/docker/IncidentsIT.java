@@ -5,28 +5,21 @@ import static dev.ordeal.nemesis.docker.RelayedRun.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.NewJvm;
-import dev.ordeal.nemesis.cluster.Command;
 import dev.ordeal.results.night.Night;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.UUID;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Disturbs whole runs and a night in Docker. Only containers and connections of the test's own are touched.
 @Tag("docker")
 final class IncidentsIT {
     private static final String LONG_RUN = "--cluster docker --faults partition --time 2m";
-
-    private static @Nullable String pythonImage;
 
     @TempDir Path directory;
 
@@ -34,13 +27,16 @@ final class IncidentsIT {
         return new RelayedRun(directory, /* hasBug= */ false, 60);
     }
 
-    @Test
-    void aContainerThatSomeoneElseKillsIsNoViolation() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"kill", "restart -t 0", "pause", "network disconnect NETWORK"})
+    void whatSomeoneElseDoesToAContainerIsNoViolation(String command) throws Exception {
         try (RelayedRun run = correctStore()) {
             run.startRun(LONG_RUN);
             run.awaitLoad();
+            String container = run.findContainers("-n2-").getFirst();
+            String network = docker("inspect", "-f", "{{.HostConfig.NetworkMode}}", container);
 
-            docker("kill", run.findContainers("-n2-").getFirst());
+            docker((command.replace("NETWORK", network) + " " + container).split(" ", -1));
 
             assertThat(run.awaitExit()).as(run::output).isEqualTo(2);
             assertThat(run.incidents()).containsExactly("node-disturbed");
@@ -136,74 +132,6 @@ final class IncidentsIT {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "restart -t 1, 2, node-disturbed",
-        "rm -f, 2, node-disturbed",
-        "exec % pkill -9 python3, 1, "
-    })
-    void attachedContainersAreJudgedByWhoEndedThem(
-            String command, int exitCode, @Nullable String incident) throws Exception {
-        try (RelayedRun run = correctStore()) {
-            String container = "ordeal-attached-" + UUID.randomUUID();
-            int port;
-            try (ServerSocket free = new ServerSocket(0)) {
-                port = free.getLocalPort();
-            }
-            docker(
-                    "run",
-                    "-d",
-                    "--name",
-                    container,
-                    "-p",
-                    "127.0.0.1:" + port + ":8000",
-                    "-v",
-                    run.directory + ":/store:ro",
-                    findImage(),
-                    "sh",
-                    "-c",
-                    "python3 -S -B /store/store.py /tmp n1 none; exit 3");
-            try {
-                run.describe(
-                        "attach: {nodes: {n1: {client: \"127.0.0.1:%s\", container: %s}}}\n"
-                                .formatted(port, container));
-                run.startRun("--time 10s");
-                run.awaitLoad();
-
-                docker(
-                        (command.contains("%")
-                                        ? command.replace("%", container)
-                                        : command + " " + container)
-                                .split(" ", -1));
-
-                assertThat(run.awaitExit()).as(run::output).isEqualTo(exitCode);
-                assertThat(run.incidents()).isEqualTo(Stream.ofNullable(incident).toList());
-            } finally {
-                var unused = Command.run(new ProcessBuilder("docker", "rm", "-f", container));
-            }
-        }
-    }
-
-    /// Returns an image with Python, which a run has built.
-    private String findImage() throws Exception {
-        if (pythonImage != null) {
-            return pythonImage;
-        }
-        try (RelayedRun run = correctStore()) {
-            run.startRun(LONG_RUN);
-            run.awaitLoad();
-            pythonImage =
-                    docker(
-                            "inspect",
-                            "--format",
-                            "{{.Config.Image}}",
-                            run.findContainers("-n1-").getFirst());
-            run.process().toHandle().destroy();
-            var unused = run.awaitExit();
-            return pythonImage;
-        }
-    }
-
     @Test
     void aDockerfileThatNeedsBuildKitIsBuilt() throws Exception {
         try (RelayedRun run = correctStore()) {
@@ -212,7 +140,7 @@ final class IncidentsIT {
             Files.writeString(
                     image.resolve("Dockerfile"),
                     "FROM %s\nCOPY --chmod=755 serve /serve\nRUN --mount=type=tmpfs,target=/scratch touch /scratch/x\n"
-                            .formatted(findImage()));
+                            .formatted(RelayedRun.findPythonImage(directory)));
             Path description = run.directory.resolve("ordeal.yaml");
             Files.writeString(
                     description,

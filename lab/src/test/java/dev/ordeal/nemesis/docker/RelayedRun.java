@@ -37,6 +37,8 @@ final class RelayedRun implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
+    private static @Nullable String pythonImage;
+
     final Path directory;
     final EngineRelay relay;
     private final Map<String, String> variables = new HashMap<>();
@@ -61,6 +63,21 @@ final class RelayedRun implements AutoCloseable {
         relay = new EngineRelay(directory);
         variables.put("DOCKER_HOST", relay.address());
         variables.put("ORDEAL_DEADLINE", Integer.toString(deadlineSeconds));
+    }
+
+    /// Returns an image with Python, which a run has built.
+    static synchronized String findPythonImage(Path parent) throws Exception {
+        if (pythonImage == null) {
+            try (RelayedRun run = new RelayedRun(parent, /* hasBug= */ false, 60)) {
+                run.startRun("--cluster docker --time 2m");
+                run.awaitLoad();
+                String container = run.findContainers("-n1-").getFirst();
+                pythonImage = docker("inspect", "--format", "{{.Config.Image}}", container);
+                run.process().toHandle().destroy();
+                var unused = run.awaitExit();
+            }
+        }
+        return pythonImage;
     }
 
     /// Replaces the part of the description that says how the nodes run.
@@ -124,7 +141,10 @@ final class RelayedRun implements AutoCloseable {
         assertThat(process().waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                 .as("it ends")
                 .isTrue();
-        assertThat(output()).doesNotContainPattern("Status \\d{3}|Exception|\\(details: ");
+        assertThat(output().lines())
+                .noneMatch(
+                        Pattern.compile("Status \\d{3}|Exception|SLF4J|\\(details: ")
+                                .asPredicate());
         return process().exitValue();
     }
 
