@@ -21,24 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Disturbs runs on attached containers and on compose projects. Only containers and connections of the test's own are touched.
 @Tag("docker")
 final class AttachedIncidentsIT {
-    /// The store, whose first process allocates a gigabyte as soon as the file /tmp/grow exists.
-    private static final String COMPOSE_FILE =
-            """
-            services:
-              %s:
-                image: %s
-                mem_limit: 100m
-                ports: ["127.0.0.1::8000"]
-                volumes: ["./store.py:/store.py:ro"]
-                command:
-                  - sh
-                  - -c
-                  - |
-                    python3 -S -B /store.py /tmp n1 none &
-                    until [ -e /tmp/grow ]; do sleep 0.1; done
-                    exec python3 -c 'b"x" * 10**9'
-            """;
-
     @TempDir Path directory;
 
     private final String service = "store-" + UUID.randomUUID().toString().substring(0, 8);
@@ -124,10 +106,26 @@ final class AttachedIncidentsIT {
         }
     }
 
+    /// The service's first process allocates a gigabyte as soon as the file /tmp/grow exists.
     private void startComposeRun(RelayedRun run, String options) throws Exception {
         Files.writeString(
                 run.directory.resolve("compose.yaml"),
-                COMPOSE_FILE.formatted(service, RelayedRun.findPythonImage(directory)));
+                """
+                services:
+                  %s:
+                    image: %s
+                    mem_limit: 100m
+                    ports: ["127.0.0.1::8000"]
+                    volumes: ["./store.py:/store.py:ro"]
+                    command:
+                      - sh
+                      - -c
+                      - |
+                        python3 -S -B /store.py /tmp n1 none &
+                        until [ -e /tmp/grow ]; do sleep 0.1; done
+                        exec python3 -c 'b"x" * 10**9'
+                """
+                        .formatted(service, RelayedRun.findPythonImage(directory)));
         run.describe("compose: {file: compose.yaml, nodes: [%s]}\n".formatted(service));
         run.startRun(options);
         run.awaitLoad();

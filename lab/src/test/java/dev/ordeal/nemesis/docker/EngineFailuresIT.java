@@ -62,6 +62,7 @@ final class EngineFailuresIT {
             run.startRun(OPTIONS);
             assertThat(run.awaitExit()).as(run::output).isEqualTo(exitCode);
             assertThat(run.incidents()).isEmpty();
+            assertThat(run.relay.unversionedPaths).containsOnly("/version");
             return run.relay.counts();
         }
     }

@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// A Unix socket in front of the machine's Docker engine, which can fail as an engine does. Only its own clients notice that.
 final class EngineRelay implements AutoCloseable {
     private static final Pattern REQUEST =
-            Pattern.compile(
-                    "(GET|HEAD|POST|PUT|DELETE) (?:/v[0-9.]+)?(/[^ ?]*)\\S* HTTP/1\\.1\r\n");
+            Pattern.compile("(GET|HEAD|POST|PUT|DELETE) (/v[0-9.]+)?(/[^ ?]*)\\S* HTTP/1\\.1\r\n");
     private static final String ERROR = "{\"message\":\"the relay has refused it\"}";
 
     enum Failure {
@@ -45,6 +44,7 @@ final class EngineRelay implements AutoCloseable {
     private final Path socket;
     private final Set<SocketChannel> connections = ConcurrentHashMap.newKeySet();
     private final Map<String, Integer> counts = new ConcurrentSkipListMap<>();
+    final Set<String> unversionedPaths = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Injection injection;
     private volatile boolean isFrozen;
     private @Nullable ServerSocketChannel listener;
@@ -150,10 +150,13 @@ final class EngineRelay implements AutoCloseable {
         if (!request.lookingAt()) {
             return null;
         }
+        if (request.group(2) == null) {
+            unversionedPaths.add(request.group(3));
+        }
         String kind =
                 request.group(1)
                         + " "
-                        + request.group(2)
+                        + request.group(3)
                                 .replaceFirst("^/(\\w+)/(?!(json|create)$)[^/]+", "/$1/*");
         int occurrence = counts.merge(kind, 1, Integer::sum);
         Injection planned = injection;

@@ -2,8 +2,11 @@ package dev.ordeal.nemesis.docker;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.Version;
 import com.github.dockerjava.core.DefaultDockerClientConfig;
 import com.github.dockerjava.core.DockerClientConfig;
+import com.github.dockerjava.core.DockerClientConfigDelegate;
+import com.github.dockerjava.core.RemoteApiVersion;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Deadline;
@@ -46,10 +49,12 @@ final class DockerJavaLauncher implements ContainerLauncher {
             if (why.isPresent()) {
                 throw new ClusterException(why.get());
             }
-            DockerClient docker = LabelledResources.client(config);
+            engine = LabelledResources.client(config);
+            Version version = version(engine, patience);
+            close();
+            DockerClient docker = LabelledResources.client(withApiVersion(config, version));
             engine = docker;
-            String version = version(docker, patience);
-            notes.accept("Docker engine %s at %s".formatted(version, address));
+            notes.accept("Docker engine %s at %s".formatted(version.getVersion(), address));
             return docker;
         } catch (ClusterException e) {
             throw e;
@@ -63,6 +68,21 @@ final class DockerJavaLauncher implements ContainerLauncher {
                     "no Docker engine answers at %s (%s): %s, or use --cluster process"
                             .formatted(address, reason, remedy));
         }
+    }
+
+    /// Makes requests name the engine's own API version, unless the user has configured one. docker-java names none by default, which
+    /// Docker has deprecated, and no fixed version suits both old and new engines.
+    private static DockerClientConfig withApiVersion(DockerClientConfig config, Version engine) {
+        if (!config.getApiVersion().equals(RemoteApiVersion.UNKNOWN_VERSION)) {
+            return config;
+        }
+        RemoteApiVersion version = RemoteApiVersion.parseConfigWithDefault(engine.getApiVersion());
+        return new DockerClientConfigDelegate(config) {
+            @Override
+            public RemoteApiVersion getApiVersion() {
+                return version;
+            }
+        };
     }
 
     /// The engine of `DOCKER_HOST` or of Docker's context. If neither names one and the machine's own is missing or closed
@@ -88,10 +108,9 @@ final class DockerJavaLauncher implements ContainerLauncher {
     }
 
     /// A client would wait for minutes for an engine that accepts connections and does not answer.
-    static String version(DockerClient docker, Duration patience) {
+    static Version version(DockerClient docker, Duration patience) {
         return CompletableFuture.supplyAsync(
-                        () -> Optional.of(docker.versionCmd().exec().getVersion()),
-                        Thread::startVirtualThread)
+                        () -> Optional.of(docker.versionCmd().exec()), Thread::startVirtualThread)
                 .completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS)
                 .join()
                 .orElseThrow(() ->

@@ -31,14 +31,16 @@ record LabelledResources(String run, Path directory) {
     public static void main(String[] args) throws IOException {
         Watchdog.awaitEndOfTool();
         LabelledResources resources = new LabelledResources(args[0], Path.of(args[1]));
-        try (DockerClient docker = client(DockerJavaLauncher.config())) {
-            Watchdog.repeat(() -> {
-                DockerClient guarded = GuardedClient.of(docker, new EngineCalls(new Incidents()));
-                remove(guarded, resources.run);
-                resources.giveFilesBack(guarded);
+        Watchdog.repeat(() -> {
+            try (DockerJavaLauncher launcher = new DockerJavaLauncher()) {
+                DockerClient docker =
+                        GuardedClient.of(
+                                launcher.connect(note -> {}), new EngineCalls(new Incidents()));
+                remove(docker, resources.run);
+                resources.giveFilesBack(docker);
                 return resources;
-            });
-        }
+            }
+        });
     }
 
     static DockerClient client(DockerClientConfig config) {
@@ -47,7 +49,7 @@ record LabelledResources(String run, Path directory) {
                         .dockerHost(config.getDockerHost())
                         .sslConfig(config.getSSLConfig())
                         .build();
-        return DockerClientImpl.getInstance(config, new VersionedHttpClient(http));
+        return DockerClientImpl.getInstance(config, http);
     }
 
     Map<String, String> labels() {
