@@ -20,6 +20,7 @@ import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.Attached.Ability;
 import dev.ordeal.nemesis.system.DataFiles;
+import dev.ordeal.nemesis.system.DefinesFaults;
 import dev.ordeal.nemesis.system.WallClocks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,8 +79,9 @@ final class AttachedHost extends PublishedHost<String> {
         commands = new AttachedCommands(incidents, engine == null ? null : calls);
         network =
                 inContainers.filter(InContainers::cutsLinksItself).isPresent() ? null : containers;
-        if (containers != null && network == null) {
-            containers.disturbances().allowDisconnections();
+        boolean hasOwnCommands = network == null || !DefinesFaults.of(system).isEmpty();
+        if (containers != null && hasOwnCommands) {
+            containers.disturbances().inspectOnlyAtEnd();
         }
     }
 

@@ -23,7 +23,7 @@ public final class DisturbanceWatch {
     private final ContainerEngine engine;
     private final Incidents incidents;
     private final Map<NodeId, Container> containers = new ConcurrentHashMap<>();
-    private volatile boolean allowsDisconnections;
+    private volatile boolean inspectsPeriodically = true;
 
     /// A container since its last start.
     private static final class Container {
@@ -49,9 +49,9 @@ public final class DisturbanceWatch {
         this.incidents = incidents;
     }
 
-    /// Lets containers leave their networks, because the user's own commands may cut links in that way.
-    public void allowDisconnections() {
-        allowsDisconnections = true;
+    /// Turns off the periodic inspections, for a system whose own commands may pause or disconnect its containers as a fault.
+    public void inspectOnlyAtEnd() {
+        inspectsPeriodically = false;
     }
 
     /// Stops watching a node until [#noteStarted] is called.
@@ -83,7 +83,9 @@ public final class DisturbanceWatch {
     /// Calls [#requireUndisturbed], unless the container was inspected a moment ago.
     public void inspectIfDue(NodeId node) {
         Container container = containers.get(node);
-        if (container != null && System.nanoTime() - container.inspectedNanos > INTERVAL_NANOS) {
+        if (inspectsPeriodically
+                && container != null
+                && System.nanoTime() - container.inspectedNanos > INTERVAL_NANOS) {
             requireUndisturbed(node);
         }
     }
@@ -115,9 +117,7 @@ public final class DisturbanceWatch {
         }
         boolean hasAllNetworks =
                 found.addresses().keySet().containsAll(container.atStart.addresses().keySet());
-        return hasAllNetworks || allowsDisconnections
-                ? Optional.empty()
-                : Optional.of("disconnected from a network");
+        return hasAllNetworks ? Optional.empty() : Optional.of("disconnected from a network");
     }
 
     /// Throws if the container has ended, and runs again although no fault has started it.

@@ -130,7 +130,8 @@ final class NightRun {
         switch (campaign.kind()) {
             case SIM -> new SimulatedRuns(violations, triage).search(turn);
             case PLANS ->
-                    new StoredPlans(violations, triage, results, out).search(turn, lastSkipped);
+                    new StoredPlans(violations, triage, environment, results, out)
+                            .search(turn, lastSkipped);
             case RUN ->
                     new RecordedRuns(turn, triage, violations, environment, results, out).search();
             case EXPLORE ->

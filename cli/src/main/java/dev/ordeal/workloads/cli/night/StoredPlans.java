@@ -2,6 +2,8 @@ package dev.ordeal.workloads.cli.night;
 
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.workloads.execute.DockerEngine;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.regression.Regression;
 import dev.ordeal.workloads.regression.RegressionFile;
 import dev.ordeal.workloads.regression.Retest;
@@ -16,7 +18,12 @@ import java.util.List;
 
 /// Runs campaigns of `plans`: a [Retest] of each file, on its own cluster. The files share the time, but each
 /// gets enough tries for a verdict. Those that do not fit before the deadline are skipped.
-record StoredPlans(Violations violations, NightTriage triage, Path results, PrintWriter out) {
+record StoredPlans(
+        Violations violations,
+        NightTriage triage,
+        NightEnvironment environment,
+        Path results,
+        PrintWriter out) {
     /// @param lastSkipped the files that the last night skipped; this one begins there
     void search(Turn turn, List<String> lastSkipped) throws InterruptedException {
         List<Path> files = new ArrayList<>(turn.campaign().plans());
@@ -45,10 +52,18 @@ record StoredPlans(Violations violations, NightTriage triage, Path results, Prin
     /// Returns false if the deadline came before a verdict.
     private boolean retest(Turn turn, Path file, Duration budget) throws InterruptedException {
         Regression stored = RegressionFile.read(file);
-        Retest.Result result =
-                new Retest(results, turn.deadline(), budget)
-                        .withSeed(turn.seeds().firstFresh())
-                        .run(stored.with(stored.plan().planting(turn.campaign().bug())));
+        Regression planted = stored.with(stored.plan().planting(turn.campaign().bug()));
+        Retest retest =
+                new Retest(results, turn.deadline(), budget).withSeed(turn.seeds().firstFresh());
+        RunSpec spec = stored.plan().spec();
+        Retest.Result result = retest.run(planted);
+        if (result.answer() != Retest.Answer.COULD_NOT_TELL) {
+            environment.noteVerdict(spec);
+        } else if (DockerEngine.isAway(spec)
+                && environment.awaitEngine(spec, () -> turn.hasTimeFor(spec.time()))) {
+            turn.warn("%s was repeated after an incident", file);
+            result = retest.run(planted);
+        }
         if (result.answer() == Retest.Answer.COULD_NOT_TELL && turn.deadline().isCancelled()) {
             return false;
         }

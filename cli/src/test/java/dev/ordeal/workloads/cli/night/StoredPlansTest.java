@@ -30,16 +30,20 @@ final class StoredPlansTest {
         over.cancel();
         Progress begun = new Nights(results).begin("suite", "", "", LocalDate.of(2026, 3, 1));
         Violations violations = new Violations(begun, Set.of(), results, out);
+        Ledger ledger = new Ledger(begun, violations, results, over, progress -> {});
         Turn turn =
                 new Turn(
                         new Campaign("kept", Campaign.Kind.PLANS, 1, 9, files, Map.of()),
-                        new Ledger(begun, violations, results, over, progress -> {}),
+                        ledger,
                         new SeedOrder(List.of(), 1, false),
                         new Share(0, 0),
                         over);
 
-        new StoredPlans(violations, new NightTriage(violations, results, out), results, out)
-                .search(turn, files.subList(1, 3));
+        NightTriage triage = new NightTriage(violations, results, out);
+        try (NightEnvironment environment = new NightEnvironment(ledger, out)) {
+            new StoredPlans(violations, triage, environment, results, out)
+                    .search(turn, files.subList(1, 3));
+        }
 
         assertThat(turn.counts().runs()).isZero();
         assertThat(turn.counts().tested().skipped())
