@@ -37,6 +37,7 @@ final class VersionTest {
         files.add(HOME.resolve("pom.xml"));
         files.add(HOME.resolve("README.md"));
         files.add(HOME.resolve("examples/junit/pom.xml"));
+        files.add(HOME.resolve("examples/jepsen/pom.xml"));
         try (Stream<Path> modules = Files.list(HOME);
                 Stream<Path> supporting = Files.list(HOME.resolve("support"));
                 Stream<Path> pages = Files.walk(HOME.resolve("docs"))) {

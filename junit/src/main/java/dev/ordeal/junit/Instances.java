@@ -5,26 +5,38 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
-/// Finds the systems that tests have created, while the tests run.
+/// Finds the systems that tests have put together. In a process that does not run the test, it calls the test to get its system.
 public final class Instances implements SystemSource {
-    private static final String PREFIX = "test:";
-    private static final AtomicLong NUMBERS = new AtomicLong();
-    private static final Map<String, TestedSystem> BY_NAME = new ConcurrentHashMap<>();
 
-    static String add(TestedSystem system) {
-        String name = PREFIX + NUMBERS.incrementAndGet();
-        BY_NAME.put(name, system);
-        return name;
+    /// By name. A simulation loads the classes of tests anew for each run, and this one with them.
+    private static final Map<String, Supplier<TestedSystem>> RUNNING = new ConcurrentHashMap<>();
+
+    private static final Map<String, SystemOrdeal> RECALLED = new ConcurrentHashMap<>();
+
+    static void add(String name, Supplier<TestedSystem> system) {
+        RUNNING.put(name, system);
     }
 
     static void remove(String name) {
-        BY_NAME.remove(name);
+        RUNNING.remove(name);
     }
 
     @Override
     public Optional<TestedSystem> named(String name) {
-        return Optional.ofNullable(BY_NAME.get(name));
+        Supplier<TestedSystem> running = RUNNING.get(name);
+        return running != null
+                ? Optional.of(running.get())
+                : SystemName.parse(name).map(Instances::recall).map(SystemOrdeal::createSystem);
+    }
+
+    private static synchronized SystemOrdeal recall(SystemName name) {
+        SystemOrdeal test = RECALLED.get(name.toString());
+        if (test == null) {
+            test = TestRecall.recall(name);
+            RECALLED.put(name.toString(), test);
+        }
+        return test;
     }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.junit;
 
 import dev.ordeal.nemesis.attached.AttachedCluster;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.LiveCluster;
@@ -8,9 +9,10 @@ import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.jvm.JvmCluster;
 import dev.ordeal.nemesis.system.Placement;
-import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.virtual.agent.Simulation;
+import dev.ordeal.workloads.session.RunOrigin;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The parameter of a test with [OrdealTest]: the seed, recorded clients, and the checks at the end.
@@ -51,15 +54,28 @@ public final class Ordeal {
     private static final int PAUSE_MILLIS = 20;
 
     private final long seed;
-    private final Path folder;
+
+    /// Null in a [recall][TestRecall], until the test asks for it.
+    private @Nullable Path folder;
+
     private final Recorder recorder;
     final Set<String> checks = new LinkedHashSet<>();
     final List<String> answers = new ArrayList<>();
     private final SplittableRandom seeds;
     final List<SystemOrdeal> systems = new ArrayList<>();
+    final List<SystemOutcome> outcomes = new ArrayList<>();
     final List<Chaos> chaos = new ArrayList<>();
     private final List<String> allowed = new ArrayList<>();
     private final @Nullable Path plan;
+
+    /// Null unless JUnit runs the test in this JVM.
+    @Nullable TestInvocation invocation;
+
+    /// The number of the run at which a [recall][TestRecall] leaves the test; 0: this is no recall.
+    private int recalledRun;
+
+    private int startedRuns;
+    private volatile boolean wasAskedForSeed;
     private int clients = 4;
     private Length length = Length.USUAL;
 
@@ -67,7 +83,7 @@ public final class Ordeal {
     private final boolean alone;
 
     /// @param plan the file of a finding for a [SystemOrdeal]; null: the seed makes the plan
-    Ordeal(long seed, Path folder, @Nullable Path plan, boolean alone) {
+    Ordeal(long seed, @Nullable Path folder, @Nullable Path plan, boolean alone) {
         this.alone = alone;
         this.recorder = new Recorder(alone);
         this.seed = seed;
@@ -76,14 +92,38 @@ public final class Ordeal {
         this.seeds = new SplittableRandom(seed);
     }
 
+    /// Creates the parameter of a test that is called only for the description of one of its runs.
+    static Ordeal forRecall(long seed, int run) {
+        Ordeal ordeal = new Ordeal(seed, null, null, /* alone= */ false);
+        ordeal.recalledRun = run;
+        return ordeal;
+    }
+
+    boolean isRecall() {
+        return recalledRun > 0;
+    }
+
+    /// Returns the absolute path of a file of the project, such as `target/server.jar`. Use it in the commands of nodes, and instead
+    /// of `toAbsolutePath()`, because a simulation calls the test in another working directory.
+    public static Path projectFile(String path) {
+        return TestJvm.projectDirectory().resolve(path).normalize();
+    }
+
     /// The seed of this invocation. It determines what each client does, and in a [repeatable][OrdealTest#repeatable()] test also how the
     /// threads interleave.
     public long seed() {
+        wasAskedForSeed = true;
         return seed;
     }
 
     /// An existing folder for the files of this invocation.
     public Path folder() {
+        if (folder == null) {
+            folder =
+                    ClusterException.attempt(
+                            "create a temporary directory",
+                            () -> Files.createTempDirectory("ordeal-test"));
+        }
         return folder;
     }
 
@@ -142,20 +182,61 @@ public final class Ordeal {
 
     /// Describes a test of a whole replicated system, which must then be [run][SystemOrdeal#run()].
     public SystemOrdeal system(TestedSystem system) {
-        return system(system, null);
+        return describe(new BaseSystem.Instance(system));
     }
 
-    private SystemOrdeal system(TestedSystem system, @Nullable Path description) {
-        refuseNodes();
-        SystemOrdeal ordeal = new SystemOrdeal(system, description, seed, folder, plan);
-        systems.add(ordeal);
-        return ordeal;
+    /// The same for nodes that a command starts. The test must add a [client][SystemOrdeal#client].
+    public SystemOrdeal system(TestServer server) {
+        return system(ServerSystem.of(server));
     }
 
-    /// The same for a system that an `ordeal.yaml` describes.
+    /// The same for a system that an `ordeal.yaml` describes. If the test adds a [client][SystemOrdeal#client], the file needs
+    /// neither `client` nor `claims`.
     public SystemOrdeal system(Path yaml) {
-        var wrong = new IllegalArgumentException(yaml + " is not a description of a system");
-        return system(Systems.named(yaml.toString()).orElseThrow(() -> wrong), yaml);
+        return system(yaml.toString());
+    }
+
+    /// The same for a system as `ordeal run --system` names it, such as `etcd` or `postgres@15.18`.
+    public SystemOrdeal system(String name) {
+        boolean isFile = isRecall() && RunOrigin.isDescription(name);
+        return describe(new BaseSystem.Named(isFile ? projectFile(name).toString() : name));
+    }
+
+    /// The same for processes or containers that the test has started itself. The test must add a [client][SystemOrdeal#client],
+    /// and cannot run in simulation.
+    public SystemOrdeal system(ChaosNode first, ChaosNode... others) {
+        return system(new OwnNodes(Stream.concat(Stream.of(first), Stream.of(others)).toList()));
+    }
+
+    private SystemOrdeal describe(BaseSystem base) {
+        refuseNodes();
+        SystemOrdeal test = new SystemOrdeal(this, base);
+        systems.add(test);
+        return test;
+    }
+
+    /// Runs or searches a system, and keeps the outcome for the end of the test.
+    ///
+    /// @param budget of a search; null: one run
+    void start(SystemOrdeal test, @Nullable Duration budget) {
+        test.hasRun = true;
+        startedRuns++;
+        if (isRecall()) {
+            if (startedRuns == recalledRun) {
+                throw new TestRecall.Reached(test);
+            }
+            return;
+        }
+        TestInvocation called = Objects.requireNonNull(invocation);
+        SystemName name =
+                new SystemName(
+                        called.testClass().getName(),
+                        called.method().getName(),
+                        startedRuns,
+                        wasAskedForSeed ? seed : null);
+        new SystemStart(test, name, called, seed, folder())
+                .execute(plan, budget)
+                .ifPresent(outcomes::add);
     }
 
     /// Starts Java programs as the nodes of a [repeatable][OrdealTest#repeatable()] test. Each is a process with its own classes, static
@@ -175,7 +256,7 @@ public final class Ordeal {
         here.switches = null;
         length = length.equals(Length.USUAL) ? WITH_NODES : length;
         Programs programs = new Programs(main, arguments);
-        ClusterSpec spec = new ClusterSpec(number, folder.resolve("nodes"), programs, seed);
+        ClusterSpec spec = new ClusterSpec(number, folder().resolve("nodes"), programs, seed);
         return new Nodes(programs, begin(loop -> JvmCluster.create(spec.allowing(allowed), loop)));
     }
 
@@ -196,7 +277,7 @@ public final class Ordeal {
                 Faults.parse(faults).stream()
                         .anyMatch(fault -> fault.needs().contains(Control.CLOCK));
         OwnNodes system = new OwnNodes(List.of(nodes));
-        ClusterSpec plain = new ClusterSpec(nodes.length, folder.resolve("nodes"), system);
+        ClusterSpec plain = new ClusterSpec(nodes.length, folder().resolve("nodes"), system);
         ClusterSpec spec = needsClocks && system.areContainers() ? plain.withClocks() : plain;
         begin(loop -> AttachedCluster.create(spec.allowing(allowed), loop)).faults(faults);
         return this;

@@ -9,7 +9,6 @@ import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.junit.OrdealTest.Undecided;
 import dev.ordeal.results.record.Folders;
-import dev.ordeal.workloads.regression.Retest;
 import dev.ordeal.workloads.session.JudgedRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,8 +16,10 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,6 +40,13 @@ import org.opentest4j.AssertionFailedError;
 
 /// Runs a test once for each seed, and judges the history that its clients recorded.
 final class OrdealExtension implements TestTemplateInvocationContextProvider {
+
+    /// The property that names a plan to replay, in place of all seeds and kept findings.
+    private static final String PLAN = "ordeal.plan";
+
+    /// The name of that invocation.
+    private static final String REPLAY = "replay";
+
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
         return true;
@@ -61,6 +69,10 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         Seeds seeds = new Seeds(context.getRequiredTestClass(), method.getName(), folder);
         AtomicInteger failures = new AtomicInteger();
         Optional<String> only = context.getConfigurationParameter("ordeal.seed");
+        if (context.getConfigurationParameter(PLAN).isPresent()) {
+            long seed = only.map(Long::valueOf).orElse(test.firstSeed());
+            return Stream.of(new Invocation(test, seeds, failures, seed, REPLAY, null));
+        }
         if (only.isPresent()) {
             long seed = Long.parseLong(only.get());
             return Stream.of(new Invocation(test, seeds, failures, seed, null, null));
@@ -90,12 +102,17 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             implements TestTemplateInvocationContext {
         @Override
         public String getDisplayName(int invocationIndex) {
-            return plan == null ? "seed " + seed : "plan " + plan;
+            if (plan == null) {
+                return "seed " + seed;
+            }
+            return planFile == null ? plan : "plan " + plan;
         }
 
         @Override
         public List<Extension> getAdditionalExtensions() {
-            Path folder = emptied(seeds.folder(getDisplayName(0).replace(' ', '-')));
+            Path own = seeds.folder(getDisplayName(0).replace(' ', '-'));
+            // The replayed plan may be that of an earlier replay.
+            Path folder = plan != null && planFile == null ? created(own) : emptied(own);
             Ordeal ordeal = new Ordeal(seed, folder, planFile, false);
             if (!test.model().isEmpty()) {
                 ordeal.expect(test.model());
@@ -109,6 +126,14 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         private static Path emptied(Path folder) {
             try {
                 Folders.delete(folder);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return created(folder);
+        }
+
+        private static Path created(Path folder) {
+            try {
                 return Files.createDirectories(folder);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -139,6 +164,15 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
 
         @Override
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            ordeal.invocation =
+                    new TestInvocation(
+                            invocation.seeds().owner(),
+                            context.getRequiredTestMethod(),
+                            context.getConfigurationParameter(PLAN).map(Path::of).orElse(null),
+                            context.getConfigurationParameter("ordeal.cluster").orElse(null),
+                            context.getConfigurationParameter("ordeal.keep")
+                                    .map(Boolean::valueOf)
+                                    .orElse(false));
             return ordeal;
         }
 
@@ -157,7 +191,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         }
 
         private void judge(ExtensionContext context) {
-            ordeal.systems.forEach(system -> judge(context, system));
+            judgeSystems(context);
             Reply reply = repeatable == null ? Reply.of(ordeal) : repeatable.reply();
             if (ordeal.checks.isEmpty() && reply.empty()) {
                 if (repeatable == null) {
@@ -199,7 +233,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
                                 .judge(check);
                 decide(
                         context,
-                        judged,
+                        judged.judgement().verdict(),
                         judged.text().strip(),
                         files,
                         invocation.test().undecided());
@@ -213,33 +247,49 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             }
         }
 
-        private void judge(ExtensionContext context, SystemOrdeal system) {
-            Retest.Result retested = system.retested;
-            if (retested != null && retested.finding().isEmpty()) {
-                String sentence = retested.sentence();
-                if (retested.answer() == Retest.Answer.COULD_NOT_TELL) {
-                    HistoryAssert.require(
-                            new Verdict.Undecided(sentence),
-                            undecidedChaos(),
-                            name + ": " + sentence);
-                }
-                context.publishReportEntry(name, sentence);
-                return;
-            }
-            JudgedRun judged = system.judged;
-            if (judged == null) {
+        private void judgeSystems(ExtensionContext context) {
+            if (ordeal.systems.stream().anyMatch(system -> !system.hasRun)) {
                 throw new AssertionFailedError(
                         "the ordeal of a system was described, but never run: end it with .run()");
             }
-            String sentence =
-                    (retested == null ? "" : retested.sentence() + System.lineSeparator())
-                            + judged.text().strip();
-            decide(
-                    context,
-                    judged,
-                    sentence,
-                    "report:    %s%n".formatted(judged.report()),
-                    undecidedChaos());
+            if (ordeal.outcomes.isEmpty() && !ordeal.systems.isEmpty()) {
+                throw new AssertionFailedError(
+                        name
+                                + ": the plan belongs to another test, or to a run that this test no longer makes");
+            }
+            // A violation must not hide behind an earlier run that is undecided.
+            List<SystemOutcome> outcomes = new ArrayList<>(ordeal.outcomes);
+            outcomes.sort(
+                    Comparator.comparing(
+                            outcome -> !(outcome.verdict() instanceof Verdict.Violated)));
+            for (SystemOutcome outcome : outcomes) {
+                if (outcome.run() == null && outcome.verdict() instanceof Verdict.Valid) {
+                    context.publishReportEntry(name, outcome.text());
+                }
+                decide(
+                        context,
+                        outcome.verdict(),
+                        outcome.text(),
+                        listFiles(outcome),
+                        undecidedChaos());
+            }
+        }
+
+        /// Returns the lines of a failure with its report, and with the commands that replay and keep it.
+        private String listFiles(SystemOutcome outcome) {
+            if (outcome.judged() == null || outcome.run() == null) {
+                return "files:     %s%n".formatted(ordeal.folder());
+            }
+            String replay =
+                    Objects.requireNonNull(ordeal.invocation).replayCommand(outcome.run().plan());
+            String lines =
+                    "report:    %s%nto replay: %s%n".formatted(outcome.judged().report(), replay);
+            if (outcome.kept() != null) {
+                return lines + "kept in:   %s%n".formatted(outcome.kept());
+            }
+            return outcome.verdict() instanceof Verdict.Violated && invocation.planFile() == null
+                    ? lines + "to keep:   %s -Dordeal.keep=true%n".formatted(replay)
+                    : lines;
         }
 
         private void requireAnythingThrown(Reply.@Nullable Thrown first) {
@@ -255,18 +305,18 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
 
         private void decide(
                 ExtensionContext context,
-                JudgedRun judged,
+                Verdict verdict,
                 String sentence,
                 String files,
                 Undecided ifUndecided) {
-            if (judged.judgement().verdict() instanceof Verdict.Valid) {
+            if (verdict instanceof Verdict.Valid) {
                 return;
             }
             String story = repeatable == null ? "" : repeatable.confirm();
             publish(context);
             String all = story.isEmpty() ? sentence : sentence + System.lineSeparator() + story;
             String message = "%s: %s%n%s%s".formatted(name, all, repeated(), files);
-            HistoryAssert.require(judged.judgement().verdict(), ifUndecided, message);
+            HistoryAssert.require(verdict, ifUndecided, message);
         }
 
         /// An aborted test leaves the build green, so a chaos run that tested nothing is aborted only on request.
@@ -277,6 +327,9 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         }
 
         private String repeated() {
+            if (invocation.plan() != null && invocation.planFile() == null) {
+                return "";
+            }
             String seed = invocation.plan() == null ? " -Dordeal.seed=" + invocation.seed() : "";
             return "to repeat: mvn test -Dtest=%s%s%n"
                     .formatted(invocation.seeds().selector(), seed);

@@ -1,168 +1,263 @@
 package dev.ordeal.junit;
 
-import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.checker.Check;
+import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.model.Model;
+import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.ClusterException;
-import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.cluster.OptionalLibraries;
+import dev.ordeal.nemesis.docker.ContainerLauncher;
 import dev.ordeal.nemesis.fault.Faults;
-import dev.ordeal.nemesis.simulated.Conditions;
-import dev.ordeal.nemesis.simulated.SimulatedSystems;
-import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.nemesis.system.FaultDefinition;
+import dev.ordeal.nemesis.system.FaultStep;
 import dev.ordeal.nemesis.system.TestedSystem;
-import dev.ordeal.workloads.execute.Cancellation;
-import dev.ordeal.workloads.execute.Executor;
-import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.FaultPace;
-import dev.ordeal.workloads.plan.Goals;
-import dev.ordeal.workloads.plan.LoadSpec;
-import dev.ordeal.workloads.plan.RunDefaults;
-import dev.ordeal.workloads.plan.RunFootprint;
-import dev.ordeal.workloads.plan.RunPlan;
-import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
-import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.plan.SpareClients;
-import dev.ordeal.workloads.plan.SystemSpec;
-import dev.ordeal.workloads.regression.Regression;
-import dev.ordeal.workloads.regression.RegressionFile;
-import dev.ordeal.workloads.regression.Retest;
-import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
-import dev.ordeal.workloads.session.RunLimit;
-import dev.ordeal.workloads.session.RunOrigin;
-import dev.ordeal.workloads.triage.Confirmed;
-import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Tests a whole replicated system, like `ordeal run`: it starts the nodes, clients work, faults strike and are lifted, and the
 /// record is judged.
+///
+/// ```java
+/// ordeal.system(ETCD).client(JETCD).linearizable(MODEL).faults("partition").cluster("simulation").run();
+/// ```
+///
+/// A simulation runs in another JVM. It gets the test's objects by calling the test method again, after its `@BeforeAll` and
+/// `@BeforeEach` methods, up to [#run()] or [#explore]. So the method must describe the same test each time. It sees the same
+/// system properties there, but no JUnit extensions, and finds its files with [Ordeal#projectFile].
 public final class SystemOrdeal {
-    private final TestedSystem system;
-    private final @Nullable Path description;
-    private final long seed;
-    private final Path folder;
-    private final @Nullable Path plan;
-    private String workload = "register";
-    private String faults = "none";
-    private Duration time = Duration.ofSeconds(10);
-    private FaultPace pace = FaultPace.USUAL;
-    private Duration timeout = Duration.ofSeconds(RunDefaults.TIMEOUT_SECONDS);
-    private int nodes;
-    private OptionalInt clients = OptionalInt.empty();
-    private OptionalDouble rate = OptionalDouble.empty();
-    private int keys = RunDefaults.KEYS;
-    private boolean hasFixedKeys;
-    private ClusterKind cluster = RunDefaults.CLUSTER;
-    private final List<String> allowed = new ArrayList<>();
-    private SessionOptions.ClusterFactory clusters = LiveClusters::create;
-    private boolean isBuiltIn;
-    private @Nullable String bug;
-    @Nullable JudgedRun judged;
-    Retest.@Nullable Result retested;
+    private static final String TESTCONTAINERS = "testcontainers";
 
-    /// @param description of the system; null if the test has created it
-    /// @param plan the file of a finding to retest instead of running the seed; null: none
-    SystemOrdeal(
-            TestedSystem system,
-            @Nullable Path description,
-            long seed,
-            Path folder,
-            @Nullable Path plan) {
-        this.system = system;
-        this.description = description;
-        this.seed = seed;
-        this.folder = folder;
-        this.plan = plan;
-        this.nodes = system.usualNodes();
+    private final Ordeal ordeal;
+    final BaseSystem base;
+    final TestParts parts = new TestParts();
+    final RunOptions options = new RunOptions();
+    SessionOptions.ClusterFactory clusters = LiveClusters::create;
+
+    /// Whether plans name the system by its own name, although the test has passed an instance.
+    boolean isBuiltIn;
+
+    /// Null: a run is not shrunk, and a search takes its default.
+    @Nullable Duration shrinking;
+
+    boolean keeps;
+    boolean hasRun;
+
+    SystemOrdeal(Ordeal ordeal, BaseSystem base) {
+        this.ordeal = ordeal;
+        this.base = base;
     }
 
-    /// Sets the workload; by default `register`.
+    /// Sets the client, in place of the one that the system may have.
+    public SystemOrdeal client(TestClient<?> client) {
+        parts.client = client;
+        return this;
+    }
+
+    /// Chooses a built-in workload, such as `register`, `set` or `list-append`, which brings its checks. The default is `register`,
+    /// unless the test's [client][#client] has other operations than `read`, `write` and `cas`, or the test has a
+    /// [model][#linearizable] for them: the load then consists of all operations of that client, equally often.
     public SystemOrdeal workload(String name) {
-        workload = name;
+        parts.resetWorkload();
+        parts.workloadName = name;
         return this;
     }
 
-    /// Sets the faults, as `ordeal run --faults` takes them: `partition,kill:one`. By default there are none.
-    public SystemOrdeal faults(String list) {
-        faults = list;
+    /// Sets a workload of your own, which needs no service file. [#operations] is shorter, if it is enough.
+    public SystemOrdeal workload(Workload workload) {
+        parts.resetWorkload();
+        parts.workloadInstance = workload;
         return this;
+    }
+
+    /// Draws each operation of the load with a function, in place of a workload. The test then needs a [model][#linearizable] or a
+    /// [check][#check(String, Consumer)].
+    ///
+    /// ```java
+    /// .operations(draw -> draw.random().nextInt(4) == 0 ? draw.operation("put", draw.fresh()) : draw.operation("read"))
+    /// ```
+    public SystemOrdeal operations(Function<Draw, Operation> generator) {
+        parts.resetWorkload();
+        parts.generator = generator;
+        return this;
+    }
+
+    /// Names the operation that reads a key after healing, in a test with its own operations; by default `read`, if the client has
+    /// that. It has no argument, and is sent three times for each key, through different clients.
+    public SystemOrdeal finalOperation(String name) {
+        parts.finalOperation = name;
+        return this;
+    }
+
+    /// Sets the consistency that a built-in workload is checked against, such as `serializable`, `snapshot-isolation` or
+    /// `stale-reads`. By default it is what the system claims, or else `linearizable`, and `serializable` for transactions.
+    public SystemOrdeal claim(String level) {
+        parts.claim = level;
+        return this;
+    }
+
+    /// Checks that the history is linearizable by a model, such as one from [Model#of]. This replaces a workload's own checks of
+    /// the data.
+    public SystemOrdeal linearizable(Model<?> model) {
+        parts.model = model;
+        return this;
+    }
+
+    /// Adds a check that makes assertions about the history, with JUnit, AssertJ or any other library. An [AssertionError] is a
+    /// violation. It is called for every run, also for those of a search and of shrinking, and must depend only on the history.
+    public SystemOrdeal check(String name, Consumer<History> assertions) {
+        return check(new AssertedCheck(name, assertions));
+    }
+
+    /// Adds a check that returns a finding itself, and so can name the operations that are its evidence.
+    public SystemOrdeal check(Check check) {
+        if (Judge.isTaken(check.name())
+                || parts.checks.stream().anyMatch(other -> other.name().equals(check.name()))) {
+            throw new IllegalArgumentException(
+                    "there is already a check named \"" + check.name() + "\": rename yours");
+        }
+        parts.checks.add(check);
+        return this;
+    }
+
+    /// Sets the faults, as `ordeal run --faults` takes them: `partition,kill:one`. By default, a run has none, and a
+    /// [search][#explore] has all that the system tolerates.
+    public SystemOrdeal faults(String list) {
+        options.faults = list;
+        return this;
+    }
+
+    /// Defines a fault of your own, and injects it beside the other [faults][#faults]. [TestClient#step] makes a step that uses your
+    /// client library.
+    ///
+    /// ```java
+    /// .fault(FaultDefinition.of("failover", At.LEADER, FaultStep.kill(), JDBC.step("promote", db -> promote(db)).at(Role.OTHER)))
+    /// ```
+    public SystemOrdeal fault(FaultDefinition definition) {
+        if (Faults.isBuiltIn(definition.name()) || options.ownFaults.contains(definition.name())) {
+            throw new IllegalArgumentException(
+                    "there is already a fault named \"" + definition.name() + "\": rename yours");
+        }
+        parts.faults.add(definition);
+        options.ownFaults.add(definition.name());
+        return this;
+    }
+
+    /// The same for a fault that runs these steps at one node, and needs none to undo them, such as a compaction.
+    public SystemOrdeal fault(String name, FaultStep... steps) {
+        return fault(FaultDefinition.of(name, FaultDefinition.At.ONE, steps));
     }
 
     /// Sets the length of the load and the faults; by default 10 s, without healing and judging.
     public SystemOrdeal time(Duration duration) {
-        time = duration;
+        options.time = duration;
         return this;
     }
 
     /// Sets about how long each fault lasts, and the gap before the next one, as `ordeal run --pace` does.
     public SystemOrdeal pace(Duration lasting, Duration gap) {
-        pace = FaultPace.of(lasting, gap);
+        options.pace = FaultPace.of(lasting, gap);
         return this;
     }
 
     /// Sets the clients' time-out; by default 1 s.
     public SystemOrdeal timeout(Duration duration) {
-        timeout = duration;
+        options.timeout = duration;
         return this;
     }
 
+    /// Sets the number of nodes; by default the system's usual number.
     public SystemOrdeal nodes(int number) {
-        nodes = number;
+        options.nodes = number;
         return this;
     }
 
+    /// Sets the number of concurrent clients, which are spread evenly over the nodes.
     public SystemOrdeal clients(int number) {
-        clients = OptionalInt.of(number);
+        options.clients = number;
         return this;
     }
 
     /// Sets the operations in a second, of all clients together. By default it is 150, or as much of that as real nodes sustain.
     public SystemOrdeal rate(double perSecond) {
-        rate = OptionalDouble.of(perSecond);
+        options.rate = perSecond;
         return this;
     }
 
+    /// Sets the number of keys that are in use at one time.
     public SystemOrdeal keys(int number) {
-        keys = number;
+        options.keys = number;
         return this;
     }
 
     /// Keeps the same keys for the whole run, however long it is.
     public SystemOrdeal fixedKeys() {
-        hasFixedKeys = true;
+        options.hasFixedKeys = true;
         return this;
     }
 
-    /// Sets the kind of cluster, as `ordeal run --cluster` takes it; by default `process`. Virtual time needs [Ordeal#nodes].
+    /// Sets where the nodes run: `process` (the default), `netns`, `docker`, `testcontainers`, or `simulation`, which is also called
+    /// `virtual`. `-Dordeal.cluster=…` overrides it.
     public SystemOrdeal cluster(String kind) {
         if (kind.equals("jvm") || kind.equals("one-jvm")) {
             throw new IllegalArgumentException(
-                    "a test runs nodes in simulation with ordeal.nodes(…), not with cluster(\""
+                    "a test runs nodes in one JVM with ordeal.nodes(…), and any program with cluster(\"simulation\"), not with cluster(\""
                             + kind
                             + "\")");
         }
-        String problem = "there is no cluster \"" + kind + "\"";
-        cluster = ClusterKind.named(kind).orElseThrow(() -> new IllegalArgumentException(problem));
+        boolean usesTestcontainers = kind.equals(TESTCONTAINERS);
+        String problem =
+                "there is no cluster \"%s\"; choose from process, netns, docker, testcontainers, simulation, attach"
+                        .formatted(kind);
+        options.cluster =
+                usesTestcontainers
+                        ? ClusterKind.DOCKER
+                        : ClusterKind.named(kind)
+                                .orElseThrow(() -> new IllegalArgumentException(problem));
+        parts.launchers = usesTestcontainers && !ordeal.isRecall() ? findLaunchers() : null;
         return this;
+    }
+
+    /// The launcher's class cannot even be loaded without Testcontainers.
+    private static Supplier<ContainerLauncher> findLaunchers() {
+        OptionalLibraries.TESTCONTAINERS.require();
+        return TestcontainersLauncher::create;
     }
 
     /// Names failures that nodes may have, as `ordeal run --allow` takes them.
     public SystemOrdeal allow(String... texts) {
-        allowed.addAll(List.of(texts));
+        options.allowed.addAll(List.of(texts));
+        return this;
+    }
+
+    /// Spends about this time on reducing a violation to the few faults and operations that it needs. By default, a [run][#run()] is
+    /// not shrunk, and a [search][#explore] takes 3 minutes. On real nodes a violation repeats
+    /// only by chance, so shrinking takes much longer there.
+    public SystemOrdeal shrink(Duration time) {
+        shrinking = time;
+        return this;
+    }
+
+    /// Writes a violation to `src/test/resources/ordeal/CLASS.METHOD/`, as `-Dordeal.keep=true` does. From then on, the test first
+    /// retests it.
+    public SystemOrdeal keep() {
+        keeps = true;
         return this;
     }
 
     /// Stores the system's own name and its planted bug in the plan, so that the command line can replay it.
     SystemOrdeal builtIn(@Nullable String plantedBug) {
         isBuiltIn = true;
-        bug = plantedBug;
+        options.bug = plantedBug;
         return this;
     }
 
@@ -171,123 +266,30 @@ public final class SystemOrdeal {
         return this;
     }
 
-    /// Runs the test and judges the record. A failure is [thrown][OrdealTest] when the test ends.
+    /// Runs the test once and judges the record. A failure is [thrown][OrdealTest] when the test ends.
     ///
+    /// @throws IllegalArgumentException before any node starts, if the parts of the test do not fit together
     /// @throws ClusterException if the system does not run, or the faults cannot be injected
     public void run() {
-        String name = Instances.add(system);
-        try {
-            if (plan != null) {
-                retest(plan, name);
-                return;
-            }
-            Scenario scenario = scenario(isBuiltIn ? system.name() : name);
-            judged =
-                    Executor.of(scenario)
-                            .record(
-                                    Session.begin(
-                                            scenario.withRules(scenario.rules().allowing(allowed)),
-                                            folder,
-                                            SessionOptions.DEFAULT
-                                                    .repeatedBy("-Dordeal.seed=" + seed)
-                                                    .on(clusters)
-                                                    .choosingRate(rate.isEmpty())
-                                                    .adapting(this::possible)));
-        } finally {
-            Instances.remove(name);
-        }
+        ordeal.start(this, null);
     }
 
-    private Scenario scenario(String name) {
-        String problem = "there is no workload \"" + workload + "\"";
-        RunSpec spec =
-                new RunSpec(
-                        new SystemSpec(name, cluster, nodes).planting(bug),
-                        new LoadSpec(
-                                Workload.named(workload)
-                                        .orElseThrow(() -> new IllegalArgumentException(problem)),
-                                time,
-                                clients.orElse(RunDefaults.CLIENTS),
-                                rate.orElse(RunDefaults.RATE),
-                                keys,
-                                timeout),
-                        Faults.parse(faults, system),
-                        seed);
-        RunFootprint footprint =
-                new RunFootprint(spec, "", hasFixedKeys, /* hasLongValues= */ false);
-        RunLimit.of(folder)
-                .findRefusal(footprint, RunLimit.Origin.JUNIT)
-                .ifPresent(refusal -> {
-                    throw new IllegalArgumentException(refusal);
-                });
-        return planned(spec, Conditions.calm(SimulatedSystems.tuning(name)));
+    /// Searches for a violation in simulation, like `ordeal explore`: it makes many short runs, and varies the faults and all
+    /// settings that the test has left open. It shrinks the first violation, which is [thrown][OrdealTest] when the test ends.
+    ///
+    /// @param budget the real time of the search, for each seed of the test; shrinking comes on top
+    /// @throws IllegalArgumentException before any node starts, if the test has chosen another cluster
+    /// @throws ClusterException if the system does not run, or the faults cannot be injected
+    public void explore(Duration budget) {
+        if (!budget.isPositive()) {
+            throw new IllegalArgumentException("a search needs a budget above 0, not " + budget);
+        }
+        ordeal.start(this, budget);
     }
 
-    private Scenario planned(RunSpec spec, Conditions conditions) {
-        Scenario scenario =
-                Scenario.of(spec, conditions).with(RunPlan.of(spec, OperationMix.NONE, pace));
-        if (clients.isEmpty()) {
-            scenario = SpareClients.addedTo(scenario);
-        }
-        return Goals.requesting(faults, hasFixedKeys ? scenario : scenario.retiringKeysIfLong());
-    }
-
-    private void retest(Path file, String instanceName) {
-        Regression finding = RegressionFile.read(file, stored -> nameFor(stored, instanceName));
-        // Real nodes can use the very instance that the test has configured.
-        boolean usesInstance =
-                description == null && !Executor.of(finding.plan()).isDeterministic();
-        Scenario stored = usesInstance ? finding.plan().of(instanceName) : finding.plan();
-        if (stored.spec().cluster().isVirtual() && stored.spec().system().equals(instanceName)) {
-            throw new IllegalArgumentException(
-                    file
-                            + " runs in simulation, in another process, which must find the system: use ordeal.system(Path) with its ordeal.yaml, or list its class in META-INF/services");
-        }
-        Retest retest = new Retest(folder, new Cancellation());
-        if (usesInstance && system instanceof AutoCloseable) {
-            retest.atMost(1); // Its first cluster closes it.
-        }
-        try {
-            retested = retest.run(finding.with(stored.withRules(stored.rules().allowing(allowed))));
-            judged = retested.finding().map(Confirmed::judged).orElse(null);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterException("the retest of " + file + " was interrupted", e);
-        }
-    }
-
-    /// Prefers a name by which other processes find the system.
-    private String nameFor(String stored, String instanceName) {
-        if (description != null) {
-            return description.toString();
-        }
-        boolean isSame =
-                !RunOrigin.isDescription(stored)
-                        && Systems.named(stored)
-                                .filter(named -> named.getClass() == system.getClass())
-                                .isPresent();
-        return isSame ? stored : instanceName;
-    }
-
-    /// The scenario with the faults that the cluster can inject: a kind is short for all its variants that are possible there.
-    private Scenario possible(Scenario scenario, Cluster nodes) {
-        RunSpec spec = clients.isEmpty() ? SpareClients.removedFrom(scenario) : scenario.spec();
-        List<Fault> possible =
-                Faults.parse(
-                        faults,
-                        fault -> nodes.whyUnsupported(fault).isEmpty(),
-                        system.services(system.usualNodes()),
-                        Faults.ownOf(system));
-        for (Fault fault : possible) {
-            nodes.whyUnsupported(fault)
-                    .ifPresent(why -> {
-                        throw new ClusterException(
-                                "%s is not possible: %s".formatted(fault.text(), why));
-                    });
-        }
-        boolean isSame = possible.equals(spec.faults());
-        return isSame
-                ? scenario
-                : planned(spec.with(possible), scenario.conditions()).withRules(scenario.rules());
+    /// Returns the system with all that the test adds to it.
+    TestedSystem createSystem() {
+        TestedSystem system = base.create(parts.client != null);
+        return SystemOverlay.apply(system, parts);
     }
 }

@@ -27,6 +27,11 @@ final class TestcontainersLauncher implements ContainerLauncher {
         this.customizer = customizer;
     }
 
+    /// Creates a launcher that changes nothing in its containers.
+    static ContainerLauncher create() {
+        return new TestcontainersLauncher(container -> {});
+    }
+
     @Override
     public DockerClient connect(Consumer<String> notes) {
         DockerClientFactory factory = DockerClientFactory.instance();

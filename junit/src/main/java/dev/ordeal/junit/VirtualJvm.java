@@ -10,19 +10,12 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// Another JVM that runs tests in virtual time, one after the other. It has the class path and the properties of this one, and ends with it.
 final class VirtualJvm {
-    /// Set by every JVM for itself, or by what started this one.
-    private static final Pattern OF_THE_JVM =
-            Pattern.compile(
-                    "(java|jdk|sun|os|user|file|path|line|native|stdout|stderr|surefire|basedir|localRepository|org\\.gradle)\\b.*");
-
     /// The one that runs the tests, and the one that runs failed ones again.
     static final VirtualJvm FIRST = new VirtualJvm(Integer.getInteger("ordeal.debug", 0));
 
@@ -85,11 +78,7 @@ final class VirtualJvm {
             options.addAll(Debugger.options(debugged));
         }
         options.add("-Dordeal.virtual.points=nodes");
-        for (String name : new TreeSet<>(System.getProperties().stringPropertyNames())) {
-            if (!OF_THE_JVM.matcher(name).matches()) {
-                options.add("-D" + name + "=" + System.getProperty(name));
-            }
-        }
+        options.addAll(TestJvm.propertyOptions());
         String main = VirtualTest.class.getName();
         return new ProcessBuilder(ChildJvm.command(options, classPath, main))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

@@ -312,6 +312,23 @@ final class DocumentsIT {
         assertShows(shown.getLast().text(), example.getLast().text());
     }
 
+    /// `.ci/outside` builds and runs the example.
+    @Test
+    @Tag("landing")
+    void theJepsenGuideShowsTheCodeOfItsExample() throws IOException {
+        Path sources = DOCS.resolveSibling("examples/jepsen/src/test/java/com/example");
+        StringBuilder example = new StringBuilder();
+        for (String name : List.of("EtcdTest.java", "RegisterTest.java", "PostgresTest.java")) {
+            example.append(Files.readString(sources.resolve(name)).replaceAll("(?m)^    ", ""));
+        }
+        assertThat(Block.of("jepsen-in-java.md"))
+                .filteredOn(block -> block.language().equals("java"))
+                .hasSizeGreaterThan(8)
+                .allSatisfy(block -> assertThat(example).contains(block.text()));
+        assertThat(Files.readAllLines(sources.resolve("EtcdTest.java")))
+                .hasSizeLessThanOrEqualTo(80);
+    }
+
     /// The guide's commands take too long to run here. `TicketsIT` runs the example.
     @Test
     @Tag("landing")

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
@@ -55,11 +56,15 @@ final class RaftContainersIT {
     }
 
     @Test
-    void aPlantedBugIsFound(@TempDir Path folder) {
+    void aPlantedBugIsFound(@TempDir Path folder, TestInfo info) {
+        Ordeal ordeal = new Ordeal(1, folder, null, false);
+        ordeal.invocation =
+                new TestInvocation(
+                        getClass(), info.getTestMethod().orElseThrow(), null, null, false);
         SystemOrdeal test =
                 new RaftCluster(3)
                         .withBug("follower-read")
-                        .testedBy(new Ordeal(1, folder, null, false))
+                        .testedBy(ordeal)
                         .faults("partition:one")
                         .time(Duration.ofSeconds(15))
                         .clients(40)
@@ -67,7 +72,10 @@ final class RaftContainersIT {
                         .rate(30);
         test.run();
 
-        assertThat(Objects.requireNonNull(test.judged).judgement().violated())
+        assertThat(
+                        Objects.requireNonNull(ordeal.outcomes.getFirst().judged())
+                                .judgement()
+                                .violated())
                 .extracting(Finding::check)
                 .contains("linearizable register");
         // With this name, the command line can replay the plan.

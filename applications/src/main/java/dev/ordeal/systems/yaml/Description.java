@@ -27,6 +27,7 @@ final class Description {
 
     private final Section all;
     final Path file;
+    private final boolean needsClient;
 
     /// The folder of the file.
     final Path here;
@@ -80,22 +81,34 @@ final class Description {
 
     /// @throws InvalidSystemException with all problems of the file
     static Description read(Path file) {
-        return Section.read(file, all -> new Description(all, file, false, Map.of()));
+        return Section.read(file, all -> new Description(all, file, false, Map.of(), true));
+    }
+
+    /// The same for a file that needs no client and no claims, because a test in Java has them.
+    static Description readForOtherClient(Path file) {
+        return Section.read(file, all -> new Description(all, file, false, Map.of(), false));
     }
 
     Description withSettings(Map<String, String> chosen) {
-        return Section.read(file, keys -> new Description(keys, file, composed != null, chosen));
+        return Section.read(
+                file, keys -> new Description(keys, file, composed != null, chosen, needsClient));
     }
 
     /// The same file, which has `compose`, as virtual time reads it.
     Description fromImages() {
         return Section.read(
-                file, keys -> new Description(keys, file, true, commands.settings.values()));
+                file,
+                keys -> new Description(keys, file, true, commands.settings.values(), needsClient));
     }
 
     /// @param isForVirtualTime whether the services of its compose file are to run from their images. Tests in images imply that
     private Description(
-            Section all, Path file, boolean isForVirtualTime, Map<String, String> chosen) {
+            Section all,
+            Path file,
+            boolean isForVirtualTime,
+            Map<String, String> chosen,
+            boolean needsClient) {
+        this.needsClient = needsClient;
         this.file = file;
         this.all = all;
         oneOf("attach", "compose");
@@ -166,7 +179,7 @@ final class Description {
         nodes = services.stream().mapToInt(ServiceDescription::count).sum();
         outside = OutsideSection.read(all, services);
 
-        load = new LoadDescription(all, here, clientServices());
+        load = new LoadDescription(all, here, clientServices(), needsClient);
         logRules = all.section("log").map(Description::logRules).orElse(LogRules.USUAL);
         checks = new ChecksSection(all, here, load, outside);
         image =

@@ -44,10 +44,10 @@ final class LoadDescription {
     final Claims claims;
 
     /// @param clientServices the names of the services with a client port
-    LoadDescription(Section all, Path here, List<String> clientServices) {
+    LoadDescription(Section all, Path here, List<String> clientServices, boolean needsClient) {
         this.all = all;
         clientOf = all.optionalText("client_of").orElse("");
-        if (clientOf.isEmpty() && !bringsLoad()) {
+        if (needsClient && clientOf.isEmpty() && !bringsLoad()) {
             all.require("client");
         }
         client = Template.program(all.optionalTexts("client").orElse(List.of()));
@@ -57,7 +57,7 @@ final class LoadDescription {
                     "client_of: there is no system \"%s\"; choose from %s"
                             .formatted(clientOf, String.join(", ", Systems.names())));
         }
-        Claims typed = claims();
+        Claims typed = claims(needsClient);
         operations = new Operations(all, here, typed.levels().keySet(), clientServices);
         if (bringsLoad()) {
             operations.requireClaimed(typed.lacking());
@@ -129,11 +129,11 @@ final class LoadDescription {
         return levels;
     }
 
-    private Claims claims() {
+    private Claims claims(boolean areRequired) {
         SortedMap<String, String> levels =
                 new TreeMap<>(
                         all.map("claims", (map, kind) -> map.text(kind).toLowerCase(Locale.ROOT)));
-        if (!bringsLoad()) {
+        if (areRequired && !bringsLoad()) {
             all.require("claims");
         }
         if (all.has("claims") && levels.isEmpty()) {

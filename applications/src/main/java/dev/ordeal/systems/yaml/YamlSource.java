@@ -17,12 +17,20 @@ public final class YamlSource implements SystemSource {
         if (!name.endsWith(".yaml") && !name.endsWith(".yml")) {
             return Optional.empty();
         }
-        Path file = Path.of(name);
+        return Optional.of(of(Description.read(requireFile(Path.of(name)))));
+    }
+
+    /// Reads a description whose client and claims a test in Java supplies, so that the file may lack them.
+    public static TestedSystem readForOtherClient(Path file) {
+        return of(Description.readForOtherClient(requireFile(file)));
+    }
+
+    private static Path requireFile(Path file) {
         if (!DescriptionFiles.exists(file)) {
             throw new InvalidSystemException(
-                    "there is no file " + name + ": ordeal init writes one to begin with");
+                    "there is no file " + file + ": ordeal init writes one to begin with");
         }
-        return Optional.of(of(Description.read(file)));
+        return file;
     }
 
     static TestedSystem of(Description description) {

@@ -39,6 +39,11 @@ public sealed interface Completion {
         return saw(value, NO_VERSION);
     }
 
+    /// A condition was not met, so the operation had no effect.
+    static Completion refused() {
+        return new Refused(NO_VERSION);
+    }
+
     static Completion done() {
         return done(NO_VERSION);
     }

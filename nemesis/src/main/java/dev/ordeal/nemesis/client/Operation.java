@@ -1,5 +1,7 @@
 package dev.ordeal.nemesis.client;
 
+import dev.ordeal.checker.history.PlainValues;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -175,6 +177,32 @@ public record Operation(String f, @Nullable String key, @Nullable Object argumen
         public boolean reads() {
             return f.equals(READ);
         }
+    }
+
+    /// Runs one step of a transaction.
+    @FunctionalInterface
+    public interface StepRunner {
+
+        /// Returns what a step that reads has seen: a list or a value, or null if the key is absent. For other steps the result is
+        /// ignored.
+        @Nullable Object run(Step step) throws Exception;
+    }
+
+    /// Runs the steps of this transaction in their order, and returns its result in the form of the history.
+    public List<Object> runSteps(StepRunner runner) throws Exception {
+        List<Object> forms = new ArrayList<>();
+        for (Step step : steps()) {
+            forms.add(step.form(runner.run(step)));
+        }
+        return forms;
+    }
+
+    /// Returns the argument as an object of this type, such as `String`, `Long` or the record that it was drawn as; null if there is
+    /// none.
+    ///
+    /// @throws IllegalArgumentException if it does not fit the type
+    public <T> @Nullable T argument(Class<T> type) {
+        return PlainValues.read(argument, type);
     }
 
     public List<Step> steps() {

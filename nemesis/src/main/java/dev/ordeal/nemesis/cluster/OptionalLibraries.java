@@ -5,6 +5,9 @@ public enum OptionalLibraries {
     DOCKER(
             "com.github.dockerjava.core.DockerClientImpl",
             "containers need Docker's libraries on the class path: com.github.docker-java:docker-java-core and com.github.docker-java:docker-java-transport-zerodep"),
+    TESTCONTAINERS(
+            "org.testcontainers.containers.GenericContainer",
+            "the cluster testcontainers needs org.testcontainers:testcontainers on the class path"),
     VIRTUAL_TIME(
             "dev.ordeal.virtual.agent.Simulation",
             "nodes in one JVM need dev.ordeal:ordeal-virtual on the class path"),

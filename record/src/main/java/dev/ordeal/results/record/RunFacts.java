@@ -152,7 +152,8 @@ public record RunFacts(
 
     /// The command that carries out the plan of a run of programs in virtual time with real processes; empty for other runs.
     public Optional<String> commandForProcesses() {
-        if (!isInVirtualTime()) {
+        // The command of a JUnit test has no such option.
+        if (!isInVirtualTime() || command.startsWith("mvn ")) {
             return Optional.empty();
         }
         String there = "--cluster process";

@@ -94,6 +94,17 @@ public final class RegressionFile {
         }
     }
 
+    /// Returns the name of the system as a file has stored it, without looking that system up.
+    ///
+    /// @throws RecordException with the file and its problem
+    public static String readSystem(Path file) {
+        try {
+            return PlanJson.parse(file).path("spec").path("system").asText();
+        } catch (IOException | IllegalArgumentException e) {
+            throw new RecordException("cannot read the plan " + file + ": " + e, e);
+        }
+    }
+
     /// A bare plan names its description as the user typed it, perhaps in another directory.
     private static String systemOf(ObjectNode json, Path directory) {
         String stored = json.path("spec").path("system").asText();

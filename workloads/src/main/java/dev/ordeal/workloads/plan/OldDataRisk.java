@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.workloads.workload.JavaTest;
 
 /// Whether the nodes of a run may have data from before it.
 public enum OldDataRisk {
@@ -32,6 +33,10 @@ public enum OldDataRisk {
     private static OldDataRisk of(TestedSystem system) {
         if (system instanceof Attached attached && !attached.removesItsNodes()) {
             return FROM_EARLIER_RUNS;
+        }
+        // Only the model of such a test knows what an empty key answers.
+        if (system instanceof JavaTest test && test.modelCheck().isPresent()) {
+            return NONE;
         }
         boolean isDescribed = system instanceof ClientSessions;
         return isDescribed || !system.getClass().getName().startsWith(OWN_ADAPTERS)

@@ -49,6 +49,7 @@ import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
 import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.workload.JavaTest;
 import dev.ordeal.workloads.workload.Workload;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -215,8 +216,7 @@ public final class PlanJson {
         words.addDeserializer(Fault.class, deserializer(PlanJson::fault));
         words.addDeserializer(Duration.class, word(Duration::parse));
         words.addDeserializer(LocalDate.class, word(LocalDate::parse));
-        words.addDeserializer(
-                Workload.class, word(it -> known(Workload.named(it), "workload", it)));
+        words.addDeserializer(Workload.class, deserializer(PlanJson::workload));
         words.addDeserializer(
                 ClusterKind.class, word(it -> known(ClusterKind.named(it), "cluster", it)));
         words.addDeserializer(
@@ -274,6 +274,24 @@ public final class PlanJson {
                                 .orElse(List.of());
             }
             return faults;
+        }
+    }
+
+    /// Reads the name of a workload, or takes the object that [#embedTestWorkload] has put in its place.
+    private static Workload workload(JsonParser json, DeserializationContext context)
+            throws IOException {
+        return json.getEmbeddedObject() instanceof Workload ofTest
+                ? ofTest
+                : word(it -> known(Workload.named(it), "workload", it)).deserialize(json, context);
+    }
+
+    /// Replaces the name of a workload that only the plan's test has by that workload.
+    private static void embedTestWorkload(ObjectNode json) {
+        if (json.path("spec") instanceof ObjectNode spec) {
+            JavaTest.named(spec.path("system").asText())
+                    .flatMap(JavaTest::testWorkload)
+                    .filter(own -> own.name().equals(spec.path("workload").asText()))
+                    .ifPresent(own -> spec.putPOJO("workload", own));
         }
     }
 
@@ -415,6 +433,7 @@ public final class PlanJson {
     /// Reads a scenario from a [parsed][#parse] plan, which it modifies.
     public static Scenario read(ObjectNode json) {
         OldPlans.convert(json);
+        embedTestWorkload(json);
         try {
             Optional<List<Arrival>> arrivals = PlanText.takeArrivals(json);
             PlanFile it =

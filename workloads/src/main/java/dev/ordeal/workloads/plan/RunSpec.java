@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.plan;
 
+import dev.ordeal.checker.Check;
+import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.StaleReadsCheck;
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.declared.DeclaredCheck;
@@ -24,6 +26,7 @@ import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.workloads.workload.JavaTest;
 import dev.ordeal.workloads.workload.Register;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
@@ -190,6 +193,10 @@ public record RunSpec(
     public List<String> checks(String claim) {
         TestedSystem known = KnownSystems.named(system()).orElse(null);
         List<String> checks = new ArrayList<>(workloadChecks(claim));
+        if (known instanceof JavaTest test && test.modelCheck().isPresent()) {
+            checks.removeIf(check -> CheckRole.ofBuiltIn(check) == CheckRole.HISTORY);
+            checks.addFirst(test.modelCheck().get().name());
+        }
         if (known != null && !(known instanceof NodeEvidence)) {
             checks.removeAll(FROM_NODES);
             // A single node has no other log to be compared with.
@@ -255,6 +262,9 @@ public record RunSpec(
     public List<String> userChecks() {
         return Stream.of(
                         checkPrograms().stream().map(CheckProgram::name),
+                        JavaTest.named(system()).stream()
+                                .flatMap(test -> test.addedChecks().stream())
+                                .map(Check::name),
                         finalChecks().declared().stream().map(DeclaredCheck::name),
                         finalChecks().serialCheck().stream().map(serial -> SerialCheck.NAME))
                 .flatMap(names -> names)

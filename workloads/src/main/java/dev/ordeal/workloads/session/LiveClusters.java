@@ -26,7 +26,9 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.RunException;
+import dev.ordeal.workloads.workload.JavaTest;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +55,12 @@ public final class LiveClusters {
                     throw new IllegalArgumentException("simulated nodes do not run in real time");
             case PROCESS -> ProcessCluster.create(spec, loop);
             case NETNS -> NetnsCluster.create(spec, loop);
-            case DOCKER -> DockerCluster.create(spec, loop);
+            case DOCKER ->
+                    spec.system() instanceof JavaTest test
+                            ? test.createLauncher()
+                                    .map(launcher -> DockerCluster.create(spec, loop, launcher))
+                                    .orElseGet(() -> DockerCluster.create(spec, loop))
+                            : DockerCluster.create(spec, loop);
             case JVM -> JvmCluster.create(spec, loop);
             case VIRTUAL ->
                     LinuxCluster.create(spec, loop, LinuxCluster.Addresses.fitting(spec.system()));
@@ -65,7 +72,15 @@ public final class LiveClusters {
     /// The options of the JVM in which such a cluster runs in virtual time.
     public static List<String> options(ClusterKind kind, ClusterSpec spec) {
         UserCache.markInUse();
-        return kind == ClusterKind.JVM ? JvmCluster.options(spec) : LinuxCluster.options(spec);
+        List<String> options =
+                new ArrayList<>(
+                        kind == ClusterKind.JVM
+                                ? JvmCluster.options(spec)
+                                : LinuxCluster.options(spec));
+        if (spec.system() instanceof JavaTest test) {
+            options.addAll(test.jvmOptions());
+        }
+        return options;
     }
 
     public static ClusterSpec spec(Scenario scenario, Path directory) {

@@ -27,7 +27,8 @@ public final class Program {
         return command(Stream.of(arguments).map(Object::toString).toList());
     }
 
-    private static String quoted(String word) {
+    /// Returns a word as a shell must get it.
+    public static String quoted(String word) {
         return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

@@ -105,7 +105,7 @@ final class RecordReader {
         }
         try {
             History read =
-                    UserChecks.hasDeclared(directory)
+                    UserChecks.needExactValues(directory)
                             ? Histories.readWrittenExactly(file)
                             : Histories.readWritten(file);
             boolean shortened = state == State.CUT || state == State.TORN;

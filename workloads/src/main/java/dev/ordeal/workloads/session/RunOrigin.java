@@ -3,6 +3,7 @@ package dev.ordeal.workloads.session;
 import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.workload.JavaTest;
 import java.net.URI;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -51,7 +52,14 @@ public record RunOrigin(String description, List<String> plugins, String mark) {
     /// Writes nothing for a run that has neither.
     public static void write(Path directory, RunSpec spec) {
         String description = descriptionOf(spec).map(Path::toString).orElse("");
-        List<String> plugins = loadedPlugins().stream().map(Path::toString).toList();
+        // The command line loads a test as a plugin.
+        List<Path> classes =
+                loadedPlugins().isEmpty()
+                        ? JavaTest.named(spec.system())
+                                .map(JavaTest::testClassPath)
+                                .orElse(List.of())
+                        : loadedPlugins();
+        List<String> plugins = classes.stream().map(Path::toString).toList();
         if (!description.isEmpty() || !plugins.isEmpty()) {
             StoredJson.write(
                     directory.resolve(FILE),

@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.Secrets;
+import dev.ordeal.workloads.workload.JavaTest;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,9 @@ public final class SystemSecrets {
         List<Map.Entry<String, String>> configuration = List.of();
         try {
             Optional<TestedSystem> described =
-                    RunOrigin.isDescription(system) ? Systems.named(system) : Optional.empty();
+                    RunOrigin.isDescription(system) || JavaTest.isName(system)
+                            ? Systems.named(system)
+                            : Optional.empty();
             if (described.isPresent()) {
                 RunPreferences.of(described.get()).secretNames().forEach(Secrets.KNOWN::declare);
                 configuration = described.get().configuration();

@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 /// @param earlier by the names of the checks; null in older records
 /// @param serial null unless the run has serial episodes
 /// @param comparesVersions whether the run has the [VersionCheck]
+/// @param test null unless a test in Java has checks of its own
 public record UserChecks(
         List<Stored> programs,
         @Nullable List<DeclaredCheck> declared,
@@ -53,7 +54,8 @@ public record UserChecks(
         boolean waitsWhateverTheWords,
         @Nullable Map<String, EarlierResult> earlier,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialCheck serial,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean comparesVersions) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean comparesVersions,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TestChecks test) {
     private static final String FILE = "checks.json";
 
     /// @param mark of the name, the command and the folder
@@ -131,11 +133,14 @@ public record UserChecks(
                 !plan.rules().has(ReplaySetting.WORDING_DECIDES_LATENESS),
                 earlier,
                 plan.serialCheck().orElse(null),
-                spec.versionComparison().isPresent());
+                spec.versionComparison().isPresent(),
+                TestChecks.of(spec.system()).orElse(null));
     }
 
     void writeTo(RunDirectory directory) {
-        if (!programs.isEmpty() || declaredChecks(directory).findAny().isPresent()) {
+        if (!programs.isEmpty()
+                || test != null
+                || declaredChecks(directory).findAny().isPresent()) {
             StoredJson.write(directory.path().resolve(FILE), this);
         }
     }
@@ -152,7 +157,8 @@ public record UserChecks(
                 waitsWhateverTheWords,
                 results,
                 serial,
-                comparesVersions);
+                comparesVersions,
+                test);
     }
 
     private static Stream<UserChecks> read(RunDirectory directory) {
@@ -164,19 +170,22 @@ public record UserChecks(
         return read(directory).findFirst().map(UserChecks::serial);
     }
 
-    static boolean hasDeclared(RunDirectory directory) {
+    /// Whether the history must be read with each value as it was recorded.
+    static boolean needExactValues(RunDirectory directory) {
         return read(directory)
-                .flatMap(checks -> checks.declaredChecks(directory))
-                .findAny()
-                .isPresent();
+                .anyMatch(checks ->
+                        checks.declaredChecks(directory).findAny().isPresent()
+                                || (checks.test != null && checks.test.needsExactValues()));
     }
 
     static List<Check> of(RunDirectory directory) {
         return read(directory)
                 .flatMap(checks ->
-                        Stream.concat(
+                        Stream.of(
                                 checks.programChecks(directory.history()),
-                                checks.declaredChecks(directory)))
+                                checks.declaredChecks(directory),
+                                Stream.ofNullable(checks.test).flatMap(TestChecks::load)))
+                .flatMap(checks -> checks)
                 .toList();
     }
 

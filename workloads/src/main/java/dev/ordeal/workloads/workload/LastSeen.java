@@ -4,6 +4,7 @@ import dev.ordeal.checker.history.Result;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,14 @@ public final class LastSeen {
                     values.put(operation.requiredKey(), text);
                 }
             }
-            case Operation.CAS -> values.put(operation.requiredKey(), operation.replacement());
+            case Operation.CAS -> {
+                // A test's own cas may have another form.
+                if (operation.argument() instanceof List<?> pair
+                        && pair.size() == 2
+                        && pair.getLast() != null) {
+                    values.put(operation.requiredKey(), operation.replacement());
+                }
+            }
             case Operation.DELETE -> values.remove(operation.requiredKey());
             default -> {}
         }

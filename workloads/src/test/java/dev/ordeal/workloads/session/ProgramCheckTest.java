@@ -65,7 +65,8 @@ final class ProgramCheckTest {
                         true,
                         Map.of(),
                         null,
-                        false)
+                        false,
+                        null)
                 .writeTo(run);
     }
 

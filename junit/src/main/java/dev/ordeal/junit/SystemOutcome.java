@@ -1,0 +1,65 @@
+package dev.ordeal.junit;
+
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.Secrets;
+import dev.ordeal.workloads.session.JudgedRun;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The result of a run, a search, a replay or a retest of a whole system.
+///
+/// @param text what the user reads
+/// @param judged null if no single run stands for the result, as after a search that found nothing
+/// @param run the record of that run
+/// @param kept the regression file that was written for it; null: none
+record SystemOutcome(
+        Verdict verdict,
+        String text,
+        @Nullable JudgedRun judged,
+        @Nullable RunDirectory run,
+        @Nullable Path kept) {
+
+    static SystemOutcome of(JudgedRun judged, RunDirectory run) {
+        return new SystemOutcome(
+                judged.judgement().verdict(), judged.text().strip(), judged, run, null);
+    }
+
+    /// An outcome without a violation and without a record.
+    static SystemOutcome of(boolean isValid, String text) {
+        return new SystemOutcome(
+                isValid ? new Verdict.Valid(text) : new Verdict.Undecided(text),
+                text,
+                null,
+                null,
+                null);
+    }
+
+    SystemOutcome withFirstLine(String line) {
+        return new SystemOutcome(verdict, line + System.lineSeparator() + text, judged, run, kept);
+    }
+
+    SystemOutcome withLastLine(String line) {
+        return new SystemOutcome(verdict, text + System.lineSeparator() + line, judged, run, kept);
+    }
+
+    /// Adds a line for each note of a search.
+    SystemOutcome withNotes(List<String> notes) {
+        SystemOutcome outcome = this;
+        for (String note : notes) {
+            outcome = outcome.withLastLine(toSafeLine(note));
+        }
+        return outcome;
+    }
+
+    /// Masks the secrets and the control characters in a sentence that may quote a log.
+    static String toSafeLine(String sentence) {
+        return Secrets.KNOWN.masked(Printable.line(sentence));
+    }
+
+    SystemOutcome keptIn(Path file) {
+        return new SystemOutcome(verdict, text, judged, run, file);
+    }
+}

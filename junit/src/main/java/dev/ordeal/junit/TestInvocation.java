@@ -1,0 +1,46 @@
+package dev.ordeal.junit;
+
+import dev.ordeal.workloads.session.Program;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What JUnit and the user's properties say about one invocation of a test with a whole system.
+///
+/// @param testClass the class of the instance, which may have inherited the method
+/// @param replayedPlan from `-Dordeal.plan`; null: none
+/// @param cluster from `-Dordeal.cluster`; null: the test's own
+/// @param keeps from `-Dordeal.keep`
+record TestInvocation(
+        Class<?> testClass,
+        Method method,
+        @Nullable Path replayedPlan,
+        @Nullable String cluster,
+        boolean keeps) {
+
+    /// The directory of the test's regression files, among its resources.
+    Path regressionDirectory() {
+        return Path.of(
+                "src/test/resources/ordeal", testClass.getSimpleName() + "." + method.getName());
+    }
+
+    /// The command that runs a stored plan with this test.
+    String replayCommand(Path plan) {
+        return "mvn test -Dtest=%s -Dordeal.plan=%s"
+                .formatted(
+                        Seeds.selector(testClass, method.getName()),
+                        Program.quoted(plan.toString()));
+    }
+
+    /// Checks that a simulation can call the test.
+    void requireCallableElsewhere() {
+        for (Class<?> type : List.of(method.getParameterTypes())) {
+            if (type != Ordeal.class) {
+                throw new IllegalArgumentException(
+                        "a simulation calls %s again in another process, where it gets no %s: let it take only the Ordeal, which has folder() for temporary files"
+                                .formatted(method.getName(), type.getSimpleName()));
+            }
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package dev.ordeal.junit;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// What another JVM must know of this one to run its tests.
+final class TestJvm {
+
+    /// The property with the directory in which the tests were started. A simulation has another working directory.
+    static final String PROJECT = "ordeal.project";
+
+    /// The properties that every JVM sets for itself, or that the build tool has set.
+    private static final Pattern OF_THE_JVM =
+            Pattern.compile(
+                    "(java|jdk|sun|os|user|file|path|line|native|stdout|stderr|surefire|basedir|localRepository|org\\.gradle)\\b.*");
+
+    /// The properties that differ between a run and its replay, or that libraries set when they are first used.
+    private static final Pattern OF_THE_INVOCATION =
+            Pattern.compile(
+                    "test|(maven|jna|jnidispatch|ordeal\\.(plan|keep|seeds?|cluster|project))\\b.*");
+
+    private TestJvm() {}
+
+    /// Returns the user's system properties as options, in a fixed order.
+    static List<String> propertyOptions() {
+        return userProperties().map(TestJvm::toOption).toList();
+    }
+
+    /// Returns the options for a simulation in which a test of a system is called again.
+    static List<String> optionsForSystemTests() {
+        return Stream.concat(
+                        userProperties()
+                                .filter(OF_THE_INVOCATION.asMatchPredicate().negate())
+                                .map(TestJvm::toOption),
+                        Stream.of("-D" + PROJECT + "=" + projectDirectory()))
+                .toList();
+    }
+
+    private static Stream<String> userProperties() {
+        return new TreeSet<>(System.getProperties().stringPropertyNames())
+                .stream().filter(OF_THE_JVM.asMatchPredicate().negate());
+    }
+
+    private static String toOption(String property) {
+        return "-D" + property + "=" + System.getProperty(property);
+    }
+
+    static Path projectDirectory() {
+        return Path.of(System.getProperty(PROJECT, "")).toAbsolutePath();
+    }
+
+    /// Returns the class path of the tests. That of Surefire's JVM is a temporary jar which only names the others.
+    static List<Path> classPath() {
+        String entries =
+                System.getProperty(
+                        "surefire.test.class.path", System.getProperty("java.class.path"));
+        return Stream.of(entries.split(File.pathSeparator, -1))
+                .filter(entry -> !entry.isEmpty())
+                .map(entry -> Path.of(entry).toAbsolutePath())
+                .filter(Files::exists)
+                .toList();
+    }
+}

@@ -1,0 +1,126 @@
+package dev.ordeal.junit;
+
+import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
+
+import dev.ordeal.nemesis.system.InvalidSystemException;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/// Gets the system of a test in a process where JUnit does not run it, such as a simulation or the command line. It calls the test's
+/// `@Before…` methods and the test itself, and leaves the test where it would start the run.
+final class TestRecall {
+
+    /// Leaves the test method. It is an error, so that the test does not catch it by accident.
+    static final class Reached extends Error {
+        private final transient SystemOrdeal test;
+
+        Reached(SystemOrdeal test) {
+            super(null, null, false, false);
+            this.test = test;
+        }
+    }
+
+    private final SystemName name;
+    private final Ordeal ordeal;
+
+    /// The instance of the test's class, after those of the classes in which it is nested.
+    private final List<Object> instances = new ArrayList<>();
+
+    private TestRecall(SystemName name) {
+        this.name = name;
+        this.ordeal = Ordeal.forRecall(Objects.requireNonNullElse(name.seed(), 1L), name.run());
+    }
+
+    /// Returns the test as it was described when it started the run with this name.
+    ///
+    /// @throws InvalidSystemException if its class is missing, or if it fails or ends before that run
+    static SystemOrdeal recall(SystemName name) {
+        try {
+            new TestRecall(name).callTest();
+        } catch (Reached reached) {
+            return reached.test;
+        } catch (ClassNotFoundException e) {
+            throw new InvalidSystemException(
+                    "there is no class %s: name the class path of the test with --plugins"
+                            .formatted(name.testClass()));
+        } catch (Exception | AssertionError | LinkageError e) {
+            InvalidSystemException failure =
+                    new InvalidSystemException(
+                            "%s failed when it was called in another process, without JUnit's extensions and in another directory: %s"
+                                    .formatted(name, e));
+            failure.addSuppressed(e);
+            throw failure;
+        }
+        throw new InvalidSystemException(
+                name + " ended without starting that run when it was called in another process");
+    }
+
+    private void callTest() throws ClassNotFoundException {
+        Class<?> type =
+                Class.forName(
+                        name.testClass(), false, Thread.currentThread().getContextClassLoader());
+        // A plan may be somebody else's, so it can only name a method that is meant to be called.
+        Method test =
+                findMethods(type, OrdealTest.class)
+                        .filter(method -> method.getName().equals(name.method()))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new IllegalArgumentException("it is no method with @OrdealTest"));
+        instantiate(type);
+        for (Object instance : instances) {
+            findMethods(instance.getClass(), BeforeEach.class)
+                    .forEach(method -> call(method, instance));
+        }
+        call(test, instances.getLast());
+    }
+
+    private void instantiate(Class<?> type) {
+        boolean isInner = type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
+        if (isInner) {
+            instantiate(type.getEnclosingClass());
+        }
+        List<Method> beforeAll = findMethods(type, BeforeAll.class).toList();
+        beforeAll.stream().filter(TestRecall::isStatic).forEach(method -> call(method, null));
+        Object instance =
+                isInner
+                        ? ReflectionSupport.newInstance(type, instances.getLast())
+                        : ReflectionSupport.newInstance(type);
+        instances.add(instance);
+        beforeAll.stream()
+                .filter(method -> !isStatic(method))
+                .forEach(method -> call(method, instance));
+    }
+
+    private static Stream<Method> findMethods(Class<?> type, Class<? extends Annotation> kind) {
+        return AnnotationSupport.findAnnotatedMethods(type, kind, TOP_DOWN).stream();
+    }
+
+    private static boolean isStatic(Method method) {
+        return Modifier.isStatic(method.getModifiers());
+    }
+
+    private void call(Method method, @Nullable Object instance) {
+        for (Class<?> type : method.getParameterTypes()) {
+            if (type != Ordeal.class) {
+                throw new IllegalArgumentException(
+                        "%s gets no %s there, only an Ordeal"
+                                .formatted(method.getName(), type.getSimpleName()));
+            }
+        }
+        ReflectionSupport.invokeMethod(
+                method,
+                instance,
+                Collections.nCopies(method.getParameterCount(), ordeal).toArray());
+    }
+}

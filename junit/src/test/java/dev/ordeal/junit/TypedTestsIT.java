@@ -1,0 +1,311 @@
+package dev.ordeal.junit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.ordeal.checker.model.Model;
+import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.system.FaultStep;
+import dev.ordeal.nemesis.system.Launch;
+import dev.ordeal.virtual.kernel.Requirements;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.ConnectException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests whose system, client, model, checks and faults are objects, against a server that keeps sums in memory.
+@Timeout(600)
+final class TypedTestsIT {
+    private static final String SERVER =
+            """
+            use IO::Socket::INET;
+            $listener = IO::Socket::INET->new(LocalAddr => shift, Listen => 99, ReuseAddr => 1);
+            while ($client = $listener->accept) {
+                ($key, $amount) = split ' ', <$client>;
+                %sums = () if $key eq 'forget';
+                print $client $sums{$key} += $amount, "\\n" if $key;
+                close $client;
+            }
+            """;
+
+    private static final TestServer SUMS =
+            TestServer.of(
+                    "sums",
+                    node ->
+                            Launch.of(
+                                    "perl",
+                                    "" + Ordeal.projectFile("sums.pl"),
+                                    "" + node.listen("client")));
+
+    private record Addition(int amount) {}
+
+    private record Sum(long total) {}
+
+    private static final TestClient<Address> CLIENT =
+            TestClient.of(node -> node.address("client"))
+                    .operation("read", (server, op) -> add(server, op.requiredKey(), 0))
+                    .operation(
+                            "sum-up",
+                            (server, op) ->
+                                    add(
+                                            server,
+                                            op.requiredKey(),
+                                            Objects.requireNonNull(op.argument(Addition.class))
+                                                    .amount))
+                    .noEffect(ConnectException.class);
+
+    private static final Model<Sum> MODEL =
+            Model.of(
+                    "sums",
+                    new Sum(0),
+                    (state, call) -> {
+                        Addition addition = call.argument(Addition.class);
+                        Sum next =
+                                addition == null ? state : new Sum(state.total + addition.amount);
+                        return Optional.of(next).filter(call::couldAnswer);
+                    });
+
+    private static Sum add(Address server, String key, int amount) throws IOException {
+        try (Socket socket = new Socket(server.host(), server.port())) {
+            socket.getOutputStream().write((key + " " + amount + "\n").getBytes(UTF_8));
+            return new Sum(
+                    Long.parseLong(
+                            new BufferedReader(
+                                            new InputStreamReader(socket.getInputStream(), UTF_8))
+                                    .readLine()));
+        }
+    }
+
+    private static SystemOrdeal describe(SystemOrdeal test) {
+        return test.client(CLIENT)
+                .operations(draw ->
+                        draw.random().nextBoolean()
+                                ? draw.operation("read")
+                                : draw.operation(
+                                        "sum-up", new Addition(1 + draw.random().nextInt(9))))
+                .linearizable(MODEL)
+                .nodes(1)
+                .clients(2)
+                .keys(2)
+                .rate(20)
+                .pace(Duration.ofMillis(200), Duration.ofMillis(300))
+                .time(Duration.ofSeconds(3));
+    }
+
+    private static final FaultStep FORGET =
+            CLIENT.step("forget", server -> add(server, "forget", 0));
+
+    static final class Users {
+        @OrdealTest(seeds = 1)
+        void correct(Ordeal ordeal) {
+            describe(ordeal.system(SUMS))
+                    .fault("visit", CLIENT.step("visit", server -> add(server, "other", 1)))
+                    .check(
+                            "has reads",
+                            history ->
+                                    assertThat(history.operations())
+                                            .anyMatch(each -> each.f().equals("read")))
+                    .run();
+        }
+
+        @OrdealTest(seeds = 1)
+        void described(Ordeal ordeal) {
+            describe(ordeal.system(Ordeal.projectFile("ordeal.yaml"))).run();
+        }
+
+        @OrdealTest(seeds = 1)
+        void asserting(Ordeal ordeal) {
+            describe(ordeal.system(SUMS))
+                    .check("is short", history -> assertThat(history.size()).isLessThan(3))
+                    .run();
+        }
+
+        @OrdealTest(seeds = 1)
+        void forgetful(Ordeal ordeal) {
+            describe(ordeal.system(SUMS))
+                    .fault(
+                            "forget",
+                            Boolean.getBoolean("sums.fixed")
+                                    ? CLIENT.step("ask", server -> {})
+                                    : FORGET)
+                    .cluster("simulation")
+                    .shrink(Duration.ofMinutes(2))
+                    .run();
+        }
+
+        @OrdealTest(seeds = 1)
+        void searched(Ordeal ordeal) {
+            describe(ordeal.system(SUMS))
+                    .faults("kill")
+                    .shrink(Duration.ZERO)
+                    .explore(Duration.ofMinutes(5));
+        }
+
+        @OrdealTest(seeds = 1)
+        void returnsNoValue(Ordeal ordeal) {
+            describe(ordeal.system(SUMS))
+                    .client(CLIENT.operation("read", (server, op) -> new byte[1]))
+                    .run();
+        }
+    }
+
+    static final class Outer {
+        private boolean forgets;
+
+        @BeforeEach
+        void choose() {
+            forgets = true;
+        }
+
+        @Nested
+        final class Inner {
+            @OrdealTest(seeds = 1)
+            void twice(Ordeal ordeal) {
+                describe(ordeal.system(SUMS)).cluster("simulation").run();
+                SystemOrdeal second = describe(ordeal.system(SUMS)).cluster("simulation");
+                (forgets ? second.fault("forget", FORGET) : second).run();
+            }
+        }
+    }
+
+    @TempDir private Path folder;
+
+    @BeforeEach
+    void createProject() throws IOException {
+        Files.writeString(folder.resolve("sums.pl"), SERVER);
+        System.setProperty(TestJvm.PROJECT, folder.toString());
+    }
+
+    @AfterEach
+    void leaveProject() {
+        System.clearProperty(TestJvm.PROJECT);
+    }
+
+    private String run(String method, Map<String, String> properties) {
+        return UserTests.run(Users.class, method, folder.resolve("left"), properties);
+    }
+
+    private static void needsSimulation() {
+        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+    }
+
+    private static String findPlan(String failure) {
+        Matcher plan =
+                Pattern.compile("to replay: mvn test \\S+ -Dordeal.plan=(\\S+)").matcher(failure);
+        assertThat(plan.find()).as(failure).isTrue();
+        return plan.group(1);
+    }
+
+    @Test
+    void aCorrectServerIsValidAsAProcess() throws IOException {
+        assertThat(run("correct", Map.of())).isEqualTo(UserTests.PASSED);
+        Path record = folder.resolve("left/Users.correct/seed-1/latest");
+        assertThat(record.resolve("plan.json"))
+                .content()
+                .contains("test:" + Users.class.getName() + "#correct", "visit one");
+        assertThat(record.resolve("verdict.json"))
+                .content()
+                .contains("linearizable sums", "has reads");
+    }
+
+    @Test
+    void theSameTestIsValidInSimulation() {
+        needsSimulation();
+        assertThat(run("correct", Map.of("ordeal.cluster", "simulation")))
+                .isEqualTo(UserTests.PASSED);
+        assertThat(folder.resolve("left/Users.correct/seed-1/latest/plan.json"))
+                .content()
+                .contains("\"virtual\"");
+    }
+
+    @Test
+    void aDescriptionNeedsNoClientOfItsOwn() throws IOException {
+        needsSimulation();
+        Files.writeString(
+                folder.resolve("ordeal.yaml"),
+                "name: sums\nstart: [perl, \"{here}/sums.pl\", \"{listen:client}\"]\nports: {client: 8000}\n");
+        assertThat(run("described", Map.of("ordeal.cluster", "simulation")))
+                .isEqualTo(UserTests.PASSED);
+    }
+
+    @Test
+    void aFailedAssertionIsAViolation() {
+        assertThat(run("asserting", Map.of()))
+                .contains("seed 1: VIOLATED: is short: Expecting actual");
+    }
+
+    @Test
+    void aViolationIsShrunkReplayedAndKept() throws IOException {
+        needsSimulation();
+        String found = run("forgetful", Map.of());
+        assertThat(found)
+                .contains("VIOLATED", "is not linearizable")
+                .containsPattern("shrunk from .* to 1 strike and \\d operations?\n");
+
+        String replayed =
+                run("forgetful", Map.of("ordeal.plan", findPlan(found), "ordeal.keep", "true"));
+        assertThat(replayed)
+                .contains(
+                        "replay: VIOLATED",
+                        "the replay is the same as the recorded run",
+                        "kept in:");
+        try (Stream<Path> kept =
+                Files.list(folder.resolve("src/test/resources/ordeal/Users.forgetful"))) {
+            assertThat(kept)
+                    .singleElement()
+                    .satisfies(file ->
+                            assertThat(file).content().contains("\"expects\"", "#forgetful"));
+        }
+
+        System.setProperty("sums.fixed", "true");
+        try {
+            assertThat(run("forgetful", Map.of("ordeal.plan", findPlan(found))))
+                    .doesNotContain("VIOLATED");
+        } finally {
+            System.clearProperty("sums.fixed");
+        }
+        assertThat(run("correct", Map.of("ordeal.plan", findPlan(found))))
+                .contains("the plan belongs to another test");
+    }
+
+    @Test
+    void aSearchFindsTheLossOfAKill() {
+        needsSimulation();
+        assertThat(run("searched", Map.of()))
+                .contains("VIOLATED", "is not linearizable", "to replay:");
+    }
+
+    @Test
+    void aSimulationFindsEachRunOfANestedTestAfterItsSetUp() {
+        needsSimulation();
+        String failure =
+                UserTests.run(Outer.Inner.class, "twice", folder.resolve("left"), Map.of());
+        assertThat(failure).contains("VIOLATED");
+        assertThat(folder.resolve("left/Inner.twice/seed-1/latest/plan.json"))
+                .content()
+                .contains("Inner#twice/2");
+    }
+
+    @Test
+    void aResultThatIsNoValueEndsTheRun() {
+        assertThat(run("returnsNoValue", Map.of()))
+                .contains("the result of read cannot be recorded", "byte[]");
+    }
+}

@@ -1,0 +1,49 @@
+package dev.ordeal.workloads.workload;
+
+import dev.ordeal.checker.Check;
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.nemesis.docker.ContainerLauncher;
+import dev.ordeal.nemesis.system.Systems;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// The facet of a system that a JUnit test has put together. A plan names it `test:com.example.EtcdTest#method`, and any process with
+/// the test's classes gets it by calling that method.
+@Internal
+public interface JavaTest {
+
+    /// Begins the name of such a system.
+    String PREFIX = "test:";
+
+    static boolean isName(String system) {
+        return system.startsWith(PREFIX);
+    }
+
+    /// Empty if this is the name of another kind of system.
+    ///
+    /// @throws dev.ordeal.nemesis.system.InvalidSystemException if the test cannot be called
+    static Optional<JavaTest> named(String system) {
+        return isName(system)
+                ? Systems.named(system).filter(JavaTest.class::isInstance).map(JavaTest.class::cast)
+                : Optional.empty();
+    }
+
+    /// The workload of the test; empty if it uses a registered one.
+    Optional<Workload> testWorkload();
+
+    /// The check with the test's model, which replaces the workload's checks of the data; empty if it has none.
+    Optional<Check> modelCheck();
+
+    /// The checks that the test adds.
+    List<Check> addedChecks();
+
+    /// The jars and directories with which the command line can call the test.
+    List<Path> testClassPath();
+
+    /// The options with which another JVM sees the system properties of the test.
+    List<String> jvmOptions();
+
+    /// Creates what starts the containers of a run; empty if the test leaves that to Ordeal.
+    Optional<ContainerLauncher> createLauncher();
+}
