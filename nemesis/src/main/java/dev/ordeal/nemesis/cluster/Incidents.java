@@ -22,6 +22,10 @@ public final class Incidents {
         }
     }
 
+    public boolean hasEndedRun() {
+        return hasEndedRun.get();
+    }
+
     /// Reports an incident that ends the run, and returns the exception for the caller that cannot go on.
     public ClusterException.EnvironmentFailed fail(
             Incident.Kind kind, long fromNanos, String sentence) {

@@ -356,21 +356,24 @@ final class DockerHost extends PublishedHost<String> {
         } catch (CancellationException | ClusterException.EnvironmentFailed e) {
             throw e;
         } catch (RuntimeException e) {
-            // The engine is at fault if the same container has run before, or if the container or
-            // its image has disappeared.
-            if (e instanceof NotFoundException missing && needsContainer) {
-                throw failEngine("start " + node, missing);
-            }
             if (!needsContainer && e instanceof DockerException) {
-                throw e;
+                throw e; // The same container has run before, so the engine is at fault.
+            }
+            // The container or its image has disappeared, or the engine has created it without
+            // answering.
+            if (e instanceof NotFoundException || e instanceof ConflictException) {
+                throw failEngine("start " + node, e);
             }
             String reason = EngineCalls.describe(EngineCalls.root(e));
             String advice =
                     reason.matches(".*already (in use|allocated).*")
                             ? " (another program has taken its port: run again)"
                             : "";
-            throw new ClusterException(
-                    "%s cannot be started: %s%s".formatted(node, reason, advice), e);
+            String sentence = "%s cannot be started: %s%s".formatted(node, reason, advice);
+            // An internal error of the engine may pass, so a night tries again.
+            throw e instanceof InternalServerErrorException
+                    ? new ClusterException.EnvironmentFailed(sentence)
+                    : new ClusterException(sentence, e);
         }
         faults().started(node, started(node));
         ClusterException.attempt("delete " + gate, () -> Files.deleteIfExists(gate));
@@ -921,12 +924,17 @@ final class DockerHost extends PublishedHost<String> {
         if (watchdog == null) {
             return;
         }
-        if (isClean) {
-            watchdog.close();
-        } else {
+        belongings.noteEnded();
+        if (!isClean) {
             spec.notes()
                     .accept(
                             "warning: the run's containers are left for now; they are removed when the Docker engine answers again, or by the next run");
+        }
+        // After an incident the engine may be shutting down, and then forgets what it has just
+        // removed.
+        if (isClean && !incidents.hasEndedRun()) {
+            watchdog.close();
+        } else {
             watchdog.handOver();
         }
     }

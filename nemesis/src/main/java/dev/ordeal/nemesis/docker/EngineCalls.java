@@ -311,7 +311,12 @@ public final class EngineCalls {
     private ClusterException loseConnection(long beganNanos, Throwable cause) {
         // Which command has noticed it does not matter.
         String reason =
-                describe(root(cause)).replaceFirst("^docker .*? (failed|exit code \\d+): ", "");
+                describe(root(cause))
+                        .replaceFirst("^docker .*? (failed|exit code \\d+): ", "")
+                        // docker-java gives a Unix socket this address.
+                        .replace(
+                                "localhost:2375 failed to respond",
+                                "it was closed before the response");
         return lose(
                 Kind.ENGINE_LOST,
                 beganNanos,

@@ -24,9 +24,10 @@ final class GuardedClient {
 
     private static final Pattern QUESTION = Pattern.compile("(inspect|list|version|info).*");
 
-    /// The first has consumed its input when it fails, and the engine refuses a repetition of the second.
+    /// The first has consumed its input when it fails, and the engine refuses a repetition of the second. The third would create two
+    /// networks with one name, which no container can join.
     private static final Set<String> UNREPEATABLE =
-            Set.of("copyArchiveToContainerCmd", "connectToNetworkCmd");
+            Set.of("copyArchiveToContainerCmd", "connectToNetworkCmd", "createNetworkCmd");
 
     private final EngineCalls calls;
 

@@ -20,11 +20,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /// The resources of a run in the Docker engine. Labels identify them, so that any later process can find and remove them.
 record LabelledResources(String run, Path directory) {
     private static final String RUN = OwnerLabels.RUN;
+
+    /// The runs of this process that have ended. An engine that is shutting down may confirm a removal and then forget it, and in a
+    /// night the process lives on for hours.
+    private static final Set<String> ENDED_RUNS = ConcurrentHashMap.newKeySet();
 
     /// The watchdog's program: it removes the resources of a run whose tool has ended, or could not remove them. Its arguments are the
     /// run and its directory.
@@ -56,7 +61,12 @@ record LabelledResources(String run, Path directory) {
         return OwnerLabels.ofRun(run, directory);
     }
 
-    /// Removes the resources of runs whose tool has ended, and returns the number of these runs.
+    /// Lets later runs of this process remove whatever is left of this one.
+    void noteEnded() {
+        ENDED_RUNS.add(run);
+    }
+
+    /// Removes the resources of runs that have ended, or whose tool has, and returns the number of the latter.
     static int removeOrphans(DockerClient docker) {
         Set<String> orphans = new TreeSet<>();
         Stream.of(
@@ -64,9 +74,11 @@ record LabelledResources(String run, Path directory) {
                         networks(docker, RUN).stream().map(Network::getLabels),
                         volumes(docker, RUN).stream().map(InspectVolumeResponse::getLabels))
                 .flatMap(labels -> labels)
-                .filter(OwnerLabels::isOrphan)
+                .filter(labels ->
+                        ENDED_RUNS.contains(labels.get(RUN)) || OwnerLabels.isOrphan(labels))
                 .forEach(labels -> orphans.add(labels.get(RUN)));
         orphans.forEach(run -> remove(docker, run));
+        orphans.removeAll(ENDED_RUNS);
         return orphans.size();
     }
 

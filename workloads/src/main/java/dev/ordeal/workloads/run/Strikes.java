@@ -24,11 +24,13 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -488,7 +490,15 @@ final class Strikes {
                 })
                 .exceptionally(failure -> {
                     LoggerFactory.getLogger(Strikes.class).warn("{} failed", strike, failure);
-                    recorder.skipped(strike, "it failed: " + failure.getMessage());
+                    Throwable cause =
+                            failure instanceof CompletionException && failure.getCause() != null
+                                    ? failure.getCause()
+                                    : failure;
+                    recorder.skipped(
+                            strike,
+                            "it failed: "
+                                    + Objects.requireNonNullElse(
+                                            cause.getMessage(), cause.toString()));
                     return null;
                 })
                 .thenCompose(done -> meter.end())
