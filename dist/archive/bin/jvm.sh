@@ -97,6 +97,8 @@ start() {
   case "$* " in
     'try '* | 'explore '* | 'retest '* | 'bisect '* | 'bench explore '* | 'bench virtual '* | 'run '*--cluster[\ =]virtual\ * | 'run '*--cluster[\ =]*jvm\ *)
       tuning='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ;;
+    # At a thousand operations a second or more, the runner itself has hot loops.
+    'run '*--rate[\ =][0-9][0-9][0-9][0-9]*) tuning=-XX:+UseSerialGC ;;
     # The check of a long history needs the second compiler, and so does the simulator.
     'run '*--time[\ =][0-9][0-9][0-9]* | 'run '*--time[\ =][2-9]m* | 'run '*--time[\ =][0-9][0-9]m* | 'run '*[0-9]h\ * | 'run '*--cluster[\ =]sim\ *) ;;
     # A short run on real nodes shares the cores with them. It has much code and no hot loop, so compiling is a large part of its work.
