@@ -36,7 +36,7 @@ final class AtServiceTest {
                 .hasMessage("api has too few nodes for kill minority");
         assertThatThrownBy(() -> parse("pause:apy"))
                 .hasMessage(
-                        "\"apy\" is neither a service (api, api_db) nor a variant of pause (one, leader)");
+                        "\"apy\" is neither a service (api, api_db) nor a variant of pause (one, leader, follower)");
     }
 
     @Test

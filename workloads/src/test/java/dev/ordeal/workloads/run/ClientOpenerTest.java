@@ -66,10 +66,9 @@ final class ClientOpenerTest {
     void inSimulationClientsOpenSeparatelyOnceOneWasTooSlow() {
         History history = run(ClusterKind.VIRTUAL, process -> 3 * SECOND / 2);
 
-        // All six clients have made their first attempt by then.
-        assertThat(unanswered(history))
-                .hasSize(6)
-                .allMatch(operation -> operation.outcome() == Outcome.FAILED);
+        // The attempts that were too slow are the reads for old data, which stay out of the
+        // history.
+        assertThat(unanswered(history)).isEmpty();
         assertThat(history.size()).isGreaterThan(200);
     }
 

@@ -252,7 +252,7 @@ class CountersAndBanksTest {
         assertThat(evidence.operations()).containsExactly(301, 302, 303);
         assertThat(evidence.sentence())
                 .isEqualTo(
-                        "impossible balance: process p read [5, 5], then 1 transfer succeeded (2 from 0 to 1), which gives {0=3, 1=7}, but then process p read [5, 5]");
+                        "impossible balance: process p read [5, 5], then 1 transfer succeeded (2 from 0 to 1), which gives {\"0\"=3, \"1\"=7}, but then process p read [5, 5]");
         Predicate<int[]> holds =
                 window -> BankProof.holds(history, (Bank) model("bank"), window, budget());
         assertThat(holds)
