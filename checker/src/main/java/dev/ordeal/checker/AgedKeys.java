@@ -6,6 +6,8 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Foreign;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.reach.FreshKeyEvents;
+import dev.ordeal.checker.reach.Gap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class AgedKeys {
     private static final String READ_BACK = "retired-keys";
-    private static final String FRESH_KEY_FAILED = "fixed-keys";
 
     /// Changes without a unique value. If the outcome of one is unknown, it fits at any later time.
     private static final Set<String> BLUNTING =
@@ -35,11 +36,6 @@ public final class AgedKeys {
                 timeNanos, READ_BACK, new TreeMap<>(Map.of("retired", retired, "read", read)));
     }
 
-    public static NemesisEvent freshKeyFailed(long timeNanos) {
-        return new Foreign(
-                timeNanos, FRESH_KEY_FAILED, Map.of("sentence", "a fresh key does not work"));
-    }
-
     /// Returns how many keys had retired by the end of the run; 0 if the run kept its keys.
     public static long countRetired(History history) {
         return event(history, READ_BACK).map(event -> event.value().get("retired")).orElse(null)
@@ -48,21 +44,22 @@ public final class AgedKeys {
                 : 0;
     }
 
-    /// Adds this to the finding on whether the run tested anything.
-    static Finding addTo(Finding finding, RunRecord run) {
-        History history = run.history();
-        if (!(finding.verdict() instanceof Verdict.Valid) || !history.hasEnded()) {
-            return finding;
-        }
+    /// Finds whether the run has ended before it had read all retired keys.
+    static Optional<Gap> findUnreadKeys(History history) {
         Map<String, @Nullable Object> counts =
                 event(history, READ_BACK).map(Foreign::value).orElse(Map.of());
-        if (counts.get("retired") instanceof Number retired
-                && counts.get("read") instanceof Number read
-                && read.longValue() < retired.longValue()) {
-            return finding.with(
-                    new Verdict.Undecided(
-                            "only %s of %s retired keys were read back at the end, so it is unknown whether old data is still there"
-                                    .formatted(read, retired)));
+        return history.hasEnded()
+                        && counts.get("retired") instanceof Number retired
+                        && counts.get("read") instanceof Number read
+                        && read.longValue() < retired.longValue()
+                ? Optional.of(new Gap.RetiredKeysUnread(read.longValue(), retired.longValue()))
+                : Optional.empty();
+    }
+
+    /// Adds a warning to a valid finding about the run itself, if old keys have weakened its checks.
+    static Finding addWarningTo(Finding finding, RunRecord run) {
+        if (!(finding.verdict() instanceof Verdict.Valid) || !run.history().hasEnded()) {
+            return finding;
         }
         return finding.withWarnings(
                 Stream.concat(finding.details().warnings().stream(), weakness(run).stream())
@@ -102,7 +99,7 @@ public final class AgedKeys {
             return Optional.empty();
         }
         String cause =
-                event(history, FRESH_KEY_FAILED).isPresent()
+                FreshKeyEvents.hasFailed(history)
                         ? " The keys did not retire, because a fresh one does not work on this system."
                         : "";
         return Optional.of(

@@ -86,6 +86,12 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
         return check.equals(NodeChecks.COMMIT);
     }
 
+    /// Whether it compares the leaders and votes of the terms.
+    @Internal
+    public boolean isAboutElections() {
+        return check.equals(NodeChecks.ELECTION);
+    }
+
     @Internal
     public Finding withWarnings(List<String> warnings) {
         return new Finding(check, verdict, rules, details.withWarnings(warnings));

@@ -147,7 +147,12 @@ public final class Judge {
 
     /// A check that compared nothing does not hold.
     private static Finding requireComparison(Finding finding) {
-        if (!finding.isNotExercised()) {
+        // The mistakes of a run say whether it should have had a failover.
+        if (!finding.isNotExercised()
+                || (finding.isAboutElections()
+                        && Objects.requireNonNull(finding.details().compared())
+                                .counts()
+                                .containsKey(Compared.Unit.PAIR))) {
             return finding;
         }
         String why =

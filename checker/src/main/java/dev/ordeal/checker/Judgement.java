@@ -1,6 +1,7 @@
 package dev.ordeal.checker;
 
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.reach.TestedMistake;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -58,6 +59,24 @@ public record Judgement(List<Finding> findings) {
                     (name, count) -> counted.put(name.toString(), ((Number) count).longValue()));
         }
         return counted;
+    }
+
+    /// How far the run has tested each mistake that its checks exist to catch; empty for a workload of the user, and in old records.
+    @Internal
+    public List<TestedMistake> mistakes() {
+        return figureOfRun(Assumptions.MISTAKES) instanceof List<?> figures
+                ? figures.stream()
+                        .flatMap(figure -> TestedMistake.ofFigure(figure).stream())
+                        .toList()
+                : List.of();
+    }
+
+    /// The sentences for what the run lacks, apart from the first, which is that of its finding.
+    @Internal
+    public List<String> furtherGaps() {
+        return figureOfRun(Assumptions.GAPS) instanceof List<?> sentences
+                ? sentences.stream().skip(1).map(String::valueOf).toList()
+                : List.of();
     }
 
     /// Whether the load ended before its planned time.

@@ -49,8 +49,15 @@ public final class LoadAnswers {
     private final Counts all = new Counts();
     private final Map<String, Counts> byKind = new TreeMap<>();
 
+    static LoadAnswers of(RunRecord run) {
+        return new LoadAnswers(
+                run.history(),
+                new FaultPeriods(run.history()),
+                run.ownChecks().isEmpty() && CheckRole.areOnlyOfProgress(run.checks()));
+    }
+
     /// @param onlyProgress whether no check looks at the answers, so that a recovery which outlasts the load leaves nothing untested
-    LoadAnswers(History history, FaultPeriods faults, boolean onlyProgress) {
+    private LoadAnswers(History history, FaultPeriods faults, boolean onlyProgress) {
         this.history = history;
         this.faults = faults;
         long began = history.enteredNanos(RunPhase.LOAD);
@@ -146,7 +153,7 @@ public final class LoadAnswers {
         }
         if (needsMany && hardlyAnswered(skipped)) {
             return Optional.of(
-                    "it tested too little, because only %s of the %s operations of the load were answered%s"
+                    "the run tested too little, because only %s of the %s operations of the load were answered%s"
                             .formatted(all.answered, all.tried + skipped, all.lastError));
         }
         for (var kind : byKind.entrySet()) {

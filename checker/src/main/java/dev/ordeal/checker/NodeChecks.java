@@ -259,7 +259,7 @@ final class NodeChecks {
                         .map(NodeStreams::node)
                         .toList();
         if (!isLogged || leaders.size() != 1) {
-            return finding;
+            return requireSeveralTerms(finding, nodes);
         }
         List<String> unlogged =
                 run.history()
@@ -268,10 +268,29 @@ final class NodeChecks {
                         .filter(leader -> leader != null && !leaders.contains(leader))
                         .distinct()
                         .toList();
-        return partial(
-                finding,
-                unlogged,
-                "the pattern of leads matched the lines of only one node, although the system also named %s as its leader");
+        return requireSeveralTerms(
+                partial(
+                        finding,
+                        unlogged,
+                        "the pattern of leads matched the lines of only one node, although the system also named %s as its leader"),
+                nodes);
+    }
+
+    /// Marks a valid finding as not exercised if there was only one election, whose leader could not be compared with another.
+    private static Finding requireSeveralTerms(Finding finding, List<NodeStreams> nodes) {
+        List<NodeEvent> events = nodes.stream().flatMap(node -> node.events().stream()).toList();
+        boolean namesLeaders = events.stream().anyMatch(ClusterFacts::leads);
+        long terms =
+                events.stream()
+                        .filter(event ->
+                                namesLeaders ? ClusterFacts.leads(event) : event.currentTerm() > 0)
+                        .mapToLong(NodeEvent::currentTerm)
+                        .distinct()
+                        .count();
+        return terms == 1 && finding.verdict() instanceof Verdict.Valid
+                ? finding.withSentence("there was only one election")
+                        .comparing(Compared.of(0, Unit.PAIR))
+                : finding;
     }
 
     private static String statements(ClusterFacts facts) {

@@ -35,6 +35,11 @@ public record Overload(long waitingPercent, long rate) {
         return Optional.empty();
     }
 
+    /// What to change, as the end of an undecided verdict.
+    String advice() {
+        return "the machine was overloaded, so try --rate " + rate;
+    }
+
     String sentence() {
         return String.format(
                 Locale.ROOT,

@@ -89,9 +89,11 @@ class JudgeTest {
 
         assertThat(judgement.verdict().exitCode()).isEqualTo(2);
         assertThat(judgement.verdict().sentence())
-                .contains("kill was requested, but never took effect (kill: 0 of 1 effective)")
-                .contains("only 1 operations completed, at least 10 are needed")
-                .contains("none of 1 write operations succeeded");
+                .isEqualTo("kill was requested, but never took effect (kill: 0 of 1 effective)");
+        assertThat(String.join("; ", judgement.furtherGaps()))
+                .contains(
+                        "none of 1 write operations succeeded",
+                        "only 1 operations completed, at least 10 are needed");
         assertThat(judgement.findings().get(2).verdict().sentence())
                 .contains("no check named \"nonsense\"");
     }

@@ -128,7 +128,6 @@ final class SilencesTest {
         isOverloaded = true;
         assertThat(run(halfAMinute).verdict().sentence())
                 .contains(
-                        "proves nothing",
                         "the longest silence lasted 30.0 s, from 1.0 s on",
                         "overloaded",
                         "--rate 5")
@@ -140,7 +139,7 @@ final class SilencesTest {
     void onlyASystemThatAnswersTheRestMayLackCas() {
         assertThat(run((time, f) -> f.equals("cas")).verdict().sentence()).contains("lacks: [cas]");
         assertThat(run((time, f) -> f.equals("cas") || time > 40).verdict().sentence())
-                .contains("the longest silence")
+                .contains("cas operations succeeded")
                 .doesNotContain("lacks");
     }
 

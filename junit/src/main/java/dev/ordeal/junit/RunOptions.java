@@ -14,6 +14,7 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.LoadSpec;
+import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunFootprint;
 import dev.ordeal.workloads.plan.RunPlan;
@@ -153,7 +154,9 @@ final class RunOptions {
         if (clients == null) {
             plan = SpareClients.addedTo(plan);
         }
-        return Goals.requesting(requestedFaults(), hasFixedKeys ? plan : plan.retiringKeysIfLong());
+        plan = Goals.requesting(requestedFaults(), hasFixedKeys ? plan : plan.retiringKeysIfLong());
+        return new ProbePlanner(plan)
+                .addProbes(Objects.requireNonNullElse(pace, FaultPace.USUAL), hasFixedKeys);
     }
 
     /// Returns the plan with the faults that the cluster can inject: a kind is short for all its variants that are possible there.
@@ -176,9 +179,11 @@ final class RunOptions {
                                 "%s is not possible: %s".formatted(fault.text(), why));
                     });
         }
-        return possible.equals(spec.faults())
-                ? plan
-                : drawPlan(spec.with(possible), plan.conditions()).withRules(plan.rules());
+        if (possible.equals(spec.faults())) {
+            return plan;
+        }
+        Scenario fitted = drawPlan(spec.with(possible), plan.conditions());
+        return fitted.withRules(plan.rules().with(fitted.rules().probes()));
     }
 
     /// Returns what a search in simulation may draw: all that the test has left open.

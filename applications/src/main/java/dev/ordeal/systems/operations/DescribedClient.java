@@ -27,6 +27,9 @@ public final class DescribedClient implements ReportingClient {
     private final @Nullable SessionClient session;
     private volatile @Nullable Connection sql;
 
+    /// The versions of the values that this client has read last; null if it never sends an old version.
+    private @Nullable ReadVersions readVersions = new ReadVersions();
+
     /// One operation in progress.
     ///
     /// @param deadline for single calls; within a session each request has the whole timeout
@@ -65,6 +68,11 @@ public final class DescribedClient implements ReportingClient {
                 sessions == null ? null : new SessionClient(sessions, process, http, services);
     }
 
+    /// Lets it refuse a compare-and-set by itself if its key has another value, as the plans of earlier releases expect.
+    public void sendOnlyCurrentVersions() {
+        readVersions = null;
+    }
+
     @Override
     public Completion invoke(Operation operation, Duration timeout, ResponseLog log) {
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -85,6 +93,14 @@ public final class DescribedClient implements ReportingClient {
             return completion;
         }
         Completion answer = BuiltIn.answer(operation, completion, described.hasResult());
+        if (readVersions != null
+                && operation.f().equals(Operation.READ)
+                && answer instanceof Completion.Ok read) {
+            readVersions.note(
+                    operation.requiredKey(),
+                    read.seen(),
+                    invocation.variables.get(Variables.VERSION));
+        }
         if (completion instanceof Completion.Ok && answer instanceof Completion.Unknown) {
             log.noteUnreadable();
         }
@@ -119,20 +135,11 @@ public final class DescribedClient implements ReportingClient {
             // An empty {expected} could mean "whatever is there" to the server.
             return new Completion.Failed("not sent: cas has no if_absent");
         }
-        Optional<Completion> early = byVersion ? readVersion(invocation) : Optional.empty();
-        if (early.isPresent()) {
-            return early.get();
-        }
-        Completion completion = send(call, invocation);
-        return byVersion && completion instanceof Completion.Refused
-                ? new Completion.Failed("the version has changed")
-                : completion;
+        return byVersion ? compareVersions(call, invocation) : send(call, invocation);
     }
 
-    /// Reads the version of the expected value into the variables; that of an absent one is 0.
-    ///
-    /// @return the outcome of the compare-and-set, if it ends here
-    private Optional<Completion> readVersion(Invocation invocation) {
+    /// Reads the key, and sends the request with the version of the expected value. That of an absent one is 0.
+    private Completion compareVersions(Call call, Invocation invocation) {
         Operation cas = invocation.operation;
         Variables variables = invocation.variables;
         variables.put(Variables.VERSION, 0);
@@ -141,16 +148,29 @@ public final class DescribedClient implements ReportingClient {
         if (session == null
                 && read instanceof Completion.Unknown(String why)
                 && invocation.log.responses(read).status() == 0) {
-            return Optional.of(new Completion.Failed("the version was not read: " + why));
+            return new Completion.Failed("the version was not read: " + why);
         }
         if (!(BuiltIn.answer(Operation.read(cas.requiredKey()), read, true)
                         instanceof Completion.Ok ok)
                 || !variables.has(Variables.VERSION)) {
-            return Optional.of(new Completion.Failed("read gave no version"));
+            return new Completion.Failed("read gave no version");
         }
-        return ok.seen().equals(new Result.Value(cas.expected()))
-                ? Optional.empty()
-                : Optional.of(new Completion.Refused(Completion.NO_VERSION));
+        if (ok.seen().equals(new Result.Value(cas.expected()))) {
+            Completion completion = send(call, invocation);
+            return completion instanceof Completion.Refused
+                    ? new Completion.Failed("the version has changed")
+                    : completion;
+        }
+        // The read has shown the mismatch already. An old version tests that the server compares.
+        Optional<Object> old =
+                Optional.ofNullable(readVersions)
+                        .flatMap(versions ->
+                                versions.findOld(cas, variables.get(Variables.VERSION)));
+        if (old.isEmpty()) {
+            return new Completion.Refused(Completion.NO_VERSION);
+        }
+        variables.put(Variables.VERSION, old.get());
+        return send(call, invocation);
     }
 
     private Completion send(Call call, Invocation invocation) {

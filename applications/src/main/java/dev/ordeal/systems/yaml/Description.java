@@ -3,6 +3,7 @@ package dev.ordeal.systems.yaml;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.outside.OutsideServices;
+import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.LogInvariant;
@@ -72,6 +73,7 @@ final class Description {
     final LoadDescription load;
     final LogRules logRules;
     final Promises promises;
+    final Failover failover;
     final RunKeys run;
     final List<ServiceReader.Chore> chores;
     final List<FaultDefinition> faults;
@@ -213,6 +215,7 @@ final class Description {
                                 .filter(invariant -> invariant.rule() == LogInvariant.Rule.LEADS)
                                 .map(LogInvariant::pattern)
                                 .toList();
+        failover = readFailover();
         checkFormation();
         all.nothingElse();
     }
@@ -234,6 +237,18 @@ final class Description {
                 fault.probe(),
                 fault.undo(),
                 names.isEmpty() ? fault.services() : names);
+    }
+
+    /// Without the key, a system elects if it has terms or votes, or its members can change.
+    private Failover readFailover() {
+        boolean elects =
+                all.has("join")
+                        || all.has("members")
+                        || promises.invariants().stream()
+                                .anyMatch(invariant -> invariant.rule().isAboutElections());
+        return all.flag("failover")
+                .map(declared -> declared ? Failover.AUTOMATIC : Failover.NONE)
+                .orElse(elects ? Failover.AUTOMATIC : Failover.UNKNOWN);
     }
 
     private void checkFormation() {

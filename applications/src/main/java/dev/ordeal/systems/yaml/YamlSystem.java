@@ -20,6 +20,7 @@ import dev.ordeal.nemesis.system.DefinesFaults;
 import dev.ordeal.nemesis.system.DescribedRequests;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.FormsCluster;
 import dev.ordeal.nemesis.system.GracefulStop;
@@ -626,5 +627,10 @@ class YamlSystem extends DescribedSystem
             program.close();
             program = null;
         }
+    }
+
+    @Override
+    public Failover failover() {
+        return description.failover;
     }
 }

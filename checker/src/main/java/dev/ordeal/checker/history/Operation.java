@@ -39,6 +39,12 @@ public record Operation(
         return "mismatch".equals(error);
     }
 
+    /// Whether it returned a value, as opposed to nothing or "absent".
+    @Internal
+    public boolean hasValue() {
+        return result instanceof Result.Value(var value) && value != null;
+    }
+
     /// Whether an operation changes nothing: a read, or a transaction that only reads.
     public static boolean reads(String f, @Nullable Object argument) {
         return switch (f) {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 ///
 /// @param toNanos when the client stopped waiting, as far as the history tells
 /// @param kind [#READ] or [#WRITE], or the name of one of the user's operations
-/// @param error empty if it was served
+/// @param error empty if it succeeded
 record Call(
         long fromNanos,
         long toNanos,
@@ -26,7 +26,7 @@ record Call(
     /// Clients report failures as text. These mean that the request or its answer did not get through.
     private static final Pattern UNREACHED =
             Pattern.compile(
-                    "(?i)time[d -]*out|deadline|no answer|connection refused|ECONNREFUSED|ConnectException|unreachable|is down");
+                    "(?i)time[d -]*out|deadline|no answer|connection refused|ECONNREFUSED|ConnectException|unreachable|is down|handshake|certificate|\\b(TLS|SSL)|unknown ?host|ENOTFOUND");
 
     /// A client may report a redirect as an unknown outcome, if it cannot be sure that nothing was changed.
     private static final Pattern REDIRECTED =
@@ -60,7 +60,9 @@ record Call(
                 f,
                 goal.answers() == Goal.Answers.READS_AND_WRITES ? readOrWrite : f,
                 reply,
-                reply == Reply.SERVED ? "" : Objects.requireNonNullElse(history.error(i), ""));
+                history.outcome(i) == Outcome.OK
+                        ? ""
+                        : Objects.requireNonNullElse(history.error(i), ""));
     }
 
     /// Classifies an operation that did not succeed.
@@ -90,12 +92,31 @@ record Call(
                     case OK -> false;
                     case FAILED -> true;
                     case UNKNOWN ->
-                            errorKind != ErrorKind.OTHER || REDIRECTED.matcher(error).find();
+                            REDIRECTED.matcher(error).find()
+                                    || (errorKind != ErrorKind.OTHER
+                                            && !isServerError(operation.f(), error));
                 };
+    }
+
+    /// Whether its error sends the client to another node.
+    boolean namesLeader() {
+        return REDIRECTED.matcher(error).find();
     }
 
     boolean isServed() {
         return reply == Reply.SERVED;
+    }
+
+    /// Whether a store has failed a read or a write with an error that its description does not declare. An application's own
+    /// operations may well be answered with such a status.
+    private static boolean isServerError(String f, String error) {
+        return (f.equals(READ) || f.equals(WRITE) || f.equals("cas"))
+                && error.startsWith("HTTP 500");
+    }
+
+    /// Whether it has changed the data. A refused condition, which may have been decided locally, has not.
+    boolean isChange() {
+        return reply == Reply.SERVED && kind.equals(WRITE) && error.isEmpty() && !f.equals("watch");
     }
 
     boolean isAnswered() {

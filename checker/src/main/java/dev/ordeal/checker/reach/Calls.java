@@ -45,6 +45,10 @@ final class Calls {
                 .where(call -> !call.f().startsWith(Operation.OF_CHECK));
     }
 
+    CallTable table() {
+        return table;
+    }
+
     List<Call> list() {
         return new AbstractList<>() {
             @Override

@@ -1,26 +1,62 @@
 package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.api.Internal;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
-/// Something that a run has not reached.
-///
-/// @param fault the entry of `--faults` of which no strike counts; null if the gap concerns the whole run
+/// Something that a run lacks to be valid. `Sufficiency` finds the gaps of a record, and `GapSentences` puts them into words.
 @Internal
-public record Gap(Cause cause, String sentence, @Nullable RequestedFault fault) {
-    /// In the order in which a strike has to pass them.
-    public enum Cause {
-        /// No strike was injected, or the system did not feel it. Another strike may do.
-        NOT_FELT,
+public sealed interface Gap {
+    /// The history is empty.
+    record NoOperations() implements Gap {}
 
-        /// The clients got too few answers. The system may only need more time to recover.
-        NOT_OBSERVED,
+    /// The load as a whole, or one kind of its operations, has failed.
+    record LoadFailed(String problem) implements Gap {}
 
-        /// The clients get hardly any answers from a healthy cluster. A longer run is unlikely to help.
-        UNRESPONSIVE
+    record TooFewOperations(int completed, int minimum) implements Gap {}
+
+    /// @param mayBeUnsupported whether the system answered everything but these operations
+    /// @param firstError the response of a server to one of them; empty if there was none
+    record KindNeverSucceeded(String f, int tried, boolean mayBeUnsupported, String firstError)
+            implements Gap {
+        public boolean hasKnownCause() {
+            return mayBeUnsupported || !firstError.isEmpty();
+        }
     }
 
-    Gap(Cause cause, String sentence) {
-        this(cause, sentence, null);
+    /// The clients got too few answers at times when no fault excuses that.
+    record Unanswered(Obstacle obstacle) implements Gap {}
+
+    /// No strike of these entries of `--faults` counts, for the same reason.
+    record FaultsMissed(List<RequestedFault> faults, Obstacle obstacle) implements Gap {
+        public FaultsMissed {
+            faults = List.copyOf(faults);
+        }
+    }
+
+    /// The strikes of a fault worked at first, but the last ones had no effect.
+    record StrikesStoppedWorking(RequestedFault fault, int duds, String probe) implements Gap {}
+
+    /// No strike of a kind took effect, in a plan that does not say which faults the user has requested.
+    record KindWithoutEffect(String kind, String counts) implements Gap {}
+
+    record UpgradeUnfinished() implements Gap {}
+
+    /// @param keys whose final reads got no answer; 0 if the run has no final reads at all
+    record FinalReadsMissing(int keys) implements Gap {}
+
+    record RetiredKeysUnread(long read, long retired) implements Gap {}
+
+    /// A system that makes this mistake would have gone unnoticed.
+    record NoOpportunity(Mistake mistake, Reason reason) implements Gap {
+        public enum Reason {
+            /// The probe, or its strike, did not get far enough. Another one may.
+            PROBE_FAILED,
+
+            /// The user's pace ended each fault before its probe was done.
+            FAULTS_TOO_SHORT,
+
+            /// A system that elects had no failover, however long the fault lasted.
+            NO_FAILOVER
+        }
     }
 }

@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
 /// @param needsFinalReads false if the workload has none, or shrinking may have removed them
 @Internal
 public record Goal(
-        List<RequestedFault> faults, Answers answers, long timeoutNanos, boolean needsFinalReads) {
+        List<RequestedFault> faults,
+        Answers answers,
+        long timeoutNanos,
+        boolean needsFinalReads,
+        Probing probing) {
     private static final String EVENT = "goal";
 
     /// Which answers would show the damage of a strike.
@@ -31,13 +35,12 @@ public record Goal(
         /// Those to each of the user's operations, of which Ordeal does not know whether they write.
         EACH_OPERATION,
 
-        /// Only those while no fault is in force. The load of an upgrade ends with the rollout, before the last node
-        /// has answered again.
+        /// Only those while no fault is in force. The load of an upgrade ends with the rollout, before the last node has answered
+        /// again. Test commands and the tries of an application are not spread evenly over the nodes and the time.
         WHILE_HEALTHY,
 
-        /// None in particular. Episodes, test commands, comparisons of versions and checks of progress make their own
-        /// requests.
-        NOT_NEEDED;
+        /// Some answers to each kind of request. Episodes and comparisons of versions send their own requests, and check each of them.
+        TO_OWN_REQUESTS;
 
         public boolean areNeededAroundStrikes() {
             return this == READS_AND_WRITES || this == EACH_OPERATION;
@@ -46,6 +49,15 @@ public record Goal(
 
     public Goal {
         faults = List.copyOf(faults);
+    }
+
+    /// A goal without mistakes to test.
+    public Goal(
+            List<RequestedFault> faults,
+            Answers answers,
+            long timeoutNanos,
+            boolean needsFinalReads) {
+        this(faults, answers, timeoutNanos, needsFinalReads, Probing.NONE);
     }
 
     public NemesisEvent toEvent(long timeNanos) {
@@ -63,19 +75,15 @@ public record Goal(
                                     "atLeader",
                                     fault.atLeader())));
         }
-        return new Foreign(
-                timeNanos,
-                EVENT,
-                new TreeMap<>(
-                        Map.of(
-                                "faults",
-                                requested,
-                                "answers",
-                                answers.name(),
-                                "timeoutNanos",
-                                timeoutNanos,
-                                "needsFinalReads",
-                                needsFinalReads)));
+        Map<String, @Nullable Object> fields = new TreeMap<>();
+        fields.put("faults", requested);
+        fields.put("answers", answers.name());
+        fields.put("timeoutNanos", timeoutNanos);
+        fields.put("needsFinalReads", needsFinalReads);
+        if (!probing.mistakes().isEmpty()) {
+            fields.put("probing", probing.toFields());
+        }
+        return new Foreign(timeNanos, EVENT, fields);
     }
 
     public static Optional<Goal> in(History history) {
@@ -102,14 +110,20 @@ public record Goal(
                                 Boolean.TRUE.equals(fault.get("atLeader"))));
             }
         }
+        // Release 0.5.0 had another name for these answers.
+        Object name =
+                "NOT_NEEDED".equals(fields.get("answers"))
+                        ? Answers.TO_OWN_REQUESTS.name()
+                        : fields.get("answers");
         return Stream.of(Answers.values())
-                .filter(answers -> answers.name().equals(fields.get("answers")))
+                .filter(answers -> answers.name().equals(name))
                 .findFirst()
                 .map(answers ->
                         new Goal(
                                 faults,
                                 answers,
                                 timeout.longValue(),
-                                Boolean.TRUE.equals(fields.get("needsFinalReads"))));
+                                Boolean.TRUE.equals(fields.get("needsFinalReads")),
+                                Probing.read(fields.get("probing"))));
     }
 }

@@ -11,8 +11,7 @@ import java.util.stream.Stream;
 /// Judges the calls that no fault excuses. After a fault, a node is excused until it serves that kind of call again,
 /// or until a slow failover would be over.
 final class HealthyTime {
-    static final String ADVICE =
-            "; if that node serves no clients, let it refuse them at once, or describe it as a service without a client port";
+    static final String ADVICE = "if that node serves no clients, let it refuse them at once";
 
     /// Fewer calls may all go unanswered by chance, as in a shrunk plan.
     private static final int SAMPLE = 10;
@@ -58,16 +57,22 @@ final class HealthyTime {
                         .anyMatch(group -> isMostlyUnanswered(group, SAMPLE / 2));
     }
 
-    Optional<Gap> gap() {
+    /// Whether some node has answered none of many calls, during the whole load.
+    boolean hasSilentNode() {
+        return load.by(Call::node).values().stream()
+                .anyMatch(calls -> calls.size() >= SAMPLE && !calls.any(Call::isAnswered));
+    }
+
+    Optional<Obstacle> gap() {
         // The answers before the first fault must not make up for those that are missing after it.
         return Stream.of(gapIn(windows), gapIn(windows.subList(1, windows.size())), stall())
                 .flatMap(Optional::stream)
-                .max(Comparator.comparing(Gap::cause));
+                .max(Comparator.comparing(Obstacle::cause));
     }
 
-    private Optional<Gap> gapIn(List<Window> someWindows) {
+    private Optional<Obstacle> gapIn(List<Window> someWindows) {
         Calls calls = load.inAnyOf(someWindows.stream().flatMap(HealthyTime::unexcused).toList());
-        List<Optional<Gap>> gaps = new ArrayList<>();
+        List<Optional<Obstacle>> gaps = new ArrayList<>();
         gaps.add(unanswered(calls, "operations", ""));
         calls.by(Call::f).forEach((f, group) -> gaps.add(unanswered(group, f + " operations", "")));
         calls.by(Call::node)
@@ -114,39 +119,40 @@ final class HealthyTime {
         return missed >= sample && 2 * missed > calls.size();
     }
 
-    private static Optional<Gap> unanswered(Calls calls, String name, String advice) {
+    private static Optional<Obstacle> unanswered(Calls calls, String name, String advice) {
         if (!isMostlyUnanswered(calls, SAMPLE)) {
             return Optional.empty();
         }
         Calls missed = calls.where(call -> !call.isAnswered());
         boolean isHopeless = missed.size() >= 3 * SAMPLE && 4 * missed.size() > 3 * calls.size();
         return Optional.of(
-                new Gap(
-                        isHopeless ? Gap.Cause.UNRESPONSIVE : Gap.Cause.NOT_OBSERVED,
-                        "%s of %s %s got no answer while no fault was in force%s%s"
+                new Obstacle(
+                        isHopeless ? Obstacle.Cause.UNRESPONSIVE : Obstacle.Cause.NOT_OBSERVED,
+                        "%s of %s %s got no answer while no fault was in force%s"
                                 .formatted(
                                         missed.size(),
                                         calls.size(),
                                         name,
-                                        missed.last().quotedError(),
-                                        advice)));
+                                        missed.last().quotedError()),
+                        advice));
     }
 
-    private static Optional<Gap> hardlyServed(Calls calls) {
+    private static Optional<Obstacle> hardlyServed(Calls calls) {
         Calls missed = calls.where(call -> !call.isServed());
         int served = calls.size() - missed.size();
         if (served >= MANY || missed.size() < 2 * SAMPLE || missed.size() <= 9 * served) {
             return Optional.empty();
         }
         return Optional.of(
-                new Gap(
-                        Gap.Cause.UNRESPONSIVE,
+                new Obstacle(
+                        Obstacle.Cause.UNRESPONSIVE,
                         "only %s of %s operations succeeded while no fault was in force%s"
-                                .formatted(served, calls.size(), missed.last().quotedError())));
+                                .formatted(served, calls.size(), missed.last().quotedError()),
+                        ""));
     }
 
     /// A slow failover is no problem, unless the next faults do not wait for it, and most of the load is lost that way.
-    Optional<Gap> struckWhileSilent() {
+    Optional<Obstacle> struckWhileSilent() {
         long silentNanos = 0;
         for (Calls silence : load.writes().runsOf(call -> !call.isServed())) {
             long from = silence.list().getFirst().fromNanos();
@@ -161,30 +167,32 @@ final class HealthyTime {
             return Optional.empty();
         }
         return Optional.of(
-                new Gap(
-                        Gap.Cause.NOT_OBSERVED,
+                new Obstacle(
+                        Obstacle.Cause.NOT_OBSERVED,
                         String.format(
                                 Locale.ROOT,
-                                "faults struck a silent system during %.1f s of the %.1f s of load: if it needs longer to recover, leave more time between faults, as with --pace 2s,30s",
+                                "faults struck a silent system during %.1f s of the %.1f s of load",
                                 silentNanos / 1e9,
-                                load.spanNanos() / 1e9)));
+                                load.spanNanos() / 1e9),
+                        Obstacle.SLOWER_PACE));
     }
 
     /// A system that hangs keeps its clients waiting, so that few calls are made. Only the time shows that.
-    private Optional<Gap> stall() {
+    private Optional<Obstacle> stall() {
         for (String kind : load.by(Call::kind).keySet()) {
             long stalled = windows.stream().mapToLong(window -> stalledNanos(window, kind)).sum();
             long loadNanos = load.spanNanos();
             if (stalled >= MIN_STALL_NANOS && 2 * stalled > loadNanos) {
                 return Optional.of(
-                        new Gap(
-                                Gap.Cause.UNRESPONSIVE,
+                        new Obstacle(
+                                Obstacle.Cause.UNRESPONSIVE,
                                 String.format(
                                         Locale.ROOT,
                                         "no %s was answered during %.1f s of the %.1f s of load, although no fault was in force",
                                         kind,
                                         stalled / 1e9,
-                                        loadNanos / 1e9)));
+                                        loadNanos / 1e9),
+                                ""));
             }
         }
         return Optional.empty();

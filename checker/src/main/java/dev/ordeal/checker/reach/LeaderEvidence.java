@@ -19,8 +19,13 @@ record LeaderEvidence(Calls calls, List<LeaderSeen> seen, NavigableMap<Long, Str
         if (leader == null || !strike.hitLeader()) {
             return Optional.of("it hit a node that was not the leader");
         }
-        return byClients(leader, strike.beganNanos())
-                .or(() -> byLogs(leader, strike.beganNanos()))
+        return whyDoubted(leader, strike.beganNanos());
+    }
+
+    /// Why the node that the system named cannot have led at this time; empty if nothing speaks against it.
+    Optional<String> whyDoubted(String leader, long nanos) {
+        return byClients(leader, nanos)
+                .or(() -> byLogs(leader, nanos))
                 .map(why -> "the system named %s as its leader, but %s".formatted(leader, why));
     }
 

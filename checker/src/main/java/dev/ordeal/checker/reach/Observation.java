@@ -23,13 +23,13 @@ final class Observation {
     ///
     /// @param sinceNanos the last time at which such calls did; [Long#MIN_VALUE] if they never did
     /// @param node null if no node served them
-    private record Outage(long sinceNanos, Calls missed, @Nullable String node) {
+    private record FinalSilence(long sinceNanos, Calls missed, @Nullable String node) {
         boolean hides(StrikeRecord strike) {
             int inStrike = missed.between(strike.beganNanos(), strike.endedNanos()).size();
             return sinceNanos < strike.endedNanos() && missed.size() - inStrike >= FEW;
         }
 
-        String sentence() {
+        Obstacle toObstacle() {
             Call last = missed.last();
             String calls =
                     String.format(
@@ -39,12 +39,12 @@ final class Observation {
                             last.kind(),
                             missed.list().getFirst().fromNanos() / 1e9,
                             last.quotedError());
-            return node == null
-                    ? "no node served the " + calls
-                    : node
-                            + " did not answer "
-                            + calls
-                            + (sinceNanos == Long.MIN_VALUE ? HealthyTime.ADVICE : "");
+            return new Obstacle(
+                    Obstacle.Cause.NOT_OBSERVED,
+                    node == null
+                            ? "no node served the " + calls
+                            : node + " did not answer " + calls,
+                    node != null && sinceNanos == Long.MIN_VALUE ? HealthyTime.ADVICE : "");
         }
     }
 
@@ -52,7 +52,7 @@ final class Observation {
     private final Calls load;
     private final Calls servedWrites;
     private final SortedMap<String, Calls> answersByNode;
-    private final List<Outage> outages = new ArrayList<>();
+    private final List<FinalSilence> silences = new ArrayList<>();
 
     /// When each strike began, by the time at which it ended.
     private final NavigableMap<Long, Long> beginnings = new TreeMap<>();
@@ -69,12 +69,12 @@ final class Observation {
         for (Calls ofKind : isBuiltIn ? load.by(Call::kind).values() : List.of(load)) {
             Calls served = ofKind.where(Call::isServed);
             long since = served.isEmpty() ? Long.MIN_VALUE : served.last().fromNanos();
-            outages.add(new Outage(since, ofKind.since(since + 1), null));
+            silences.add(new FinalSilence(since, ofKind.since(since + 1), null));
         }
         for (Calls ofNode : load.byNodeAndKind()) {
             long since = lastServing(ofNode.list());
-            outages.add(
-                    new Outage(
+            silences.add(
+                    new FinalSilence(
                             since,
                             ofNode.since(since).where(call -> !call.isAnswered()),
                             ofNode.last().node()));
@@ -103,23 +103,30 @@ final class Observation {
                 .toList();
     }
 
-    Optional<String> whyNot(StrikeRecord strike) {
+    Optional<Obstacle> whyNot(StrikeRecord strike) {
         if (!goal.answers().areNeededAroundStrikes()) {
             return Optional.empty();
         }
         if (!load.between(strike.beganNanos() - 2 * goal.timeoutNanos(), strike.endedNanos())
                 .any(call -> call.toNanos() >= strike.beganNanos())) {
-            return Optional.of("no client sent an operation while it lasted: raise --rate");
+            return Optional.of(
+                    new Obstacle(
+                            Obstacle.Cause.NOT_OBSERVED,
+                            "no client sent an operation while it lasted",
+                            "raise --rate"));
         }
-        Optional<String> outage =
-                outages.stream()
+        Optional<Obstacle> silence =
+                silences.stream()
                         .filter(each -> each.hides(strike))
                         .findFirst()
-                        .map(Outage::sentence);
-        return outage.isEmpty() && hitSilentSystem(strike)
+                        .map(FinalSilence::toObstacle);
+        return silence.isEmpty() && hitSilentSystem(strike)
                 ? Optional.of(
-                        "the system had not answered since an earlier fault: leave more time between faults, as with --pace 2s,30s")
-                : outage;
+                        new Obstacle(
+                                Obstacle.Cause.NOT_OBSERVED,
+                                "the system had not answered since an earlier fault",
+                                Obstacle.SLOWER_PACE))
+                : silence;
     }
 
     private boolean hitSilentSystem(StrikeRecord strike) {

@@ -2,11 +2,13 @@ package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
 import dev.ordeal.checker.history.NemesisEvent.FaultSkipped;
 import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.checker.history.RunPhase;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,15 +19,23 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What a run has reached of its [Goal]. A strike *counts* if the system could feel it, and the clients could have seen
-/// the damage. The runner asks for the [#gaps] and tries to close them; the judge asks again, from the record alone.
+/// the damage. The runner asks what is missing and tries to supply it; the judge asks again, from the record alone.
 @Internal
 public final class Reach {
     /// How long after the end of a fault a system may need to answer again.
     public static final long FAILOVER_NANOS = 40_000_000_000L;
+
+    /// How long a run waits for a failover of a system that has not declared whether it has one.
+    public static final long UNDECLARED_FAILOVER_NANOS = 30_000_000_000L;
+
+    /// If so many of the last strikes of a fault, and at least half of all, had no effect, then the fault has stopped working.
+    private static final int FEW_DUDS = 3;
 
     private static final Set<String> NEED_A_PROCESS = Set.of("kill", "stop", "pause");
     private static final Set<String> END_A_PROCESS = Set.of("kill", "power");
@@ -38,13 +48,16 @@ public final class Reach {
             StrikeRecord strike,
             List<String> answeredDuring,
             List<String> answeredAfter,
-            @Nullable Gap gap) {
+            @Nullable Obstacle gap) {
         public boolean counts() {
             return gap == null;
         }
     }
 
     private final Goal goal;
+    private final History history;
+    private final Calls all;
+    private final Set<String> gone;
     private final List<StrikeRecord> records;
     private final List<FaultSkipped> skipped;
     private final Observation observation;
@@ -52,15 +65,19 @@ public final class Reach {
     private final LeaderEvidence leaders;
     private final List<JudgedStrike> strikes;
 
+    /// Null until somebody asks for the mistakes, because counting them passes over the whole history.
+    private @Nullable Opportunities opportunities;
+
     private Reach(Goal goal, History history, NavigableMap<Long, String> loggedLeaders) {
         this.goal = goal;
         this.records = StrikeRecord.allIn(history.nemesis());
         this.skipped = history.nemesis(FaultSkipped.class).toList();
-        Calls all = Calls.allIn(history, goal);
+        this.history = history;
+        this.all = Calls.allIn(history, goal);
         Calls wholeLoad =
                 all.between(
                         history.enteredNanos(RunPhase.LOAD), history.enteredNanos(RunPhase.HEAL));
-        Set<String> gone = gone(history, records, wholeLoad);
+        this.gone = gone(history, records, wholeLoad);
         Calls load = wholeLoad.where(call -> call.isAnswered() || !gone.contains(call.node()));
         this.observation = new Observation(goal, all, load, records);
         this.healthyTime = new HealthyTime(load, records);
@@ -110,13 +127,7 @@ public final class Reach {
     }
 
     private JudgedStrike judge(StrikeRecord strike) {
-        Optional<Gap> gap =
-                whyNotFelt(strike)
-                        .map(why -> new Gap(Gap.Cause.NOT_FELT, why))
-                        .or(() ->
-                                observation
-                                        .whyNot(strike)
-                                        .map(why -> new Gap(Gap.Cause.NOT_OBSERVED, why)));
+        Optional<Obstacle> gap = whyNotFelt(strike).or(() -> observation.whyNot(strike));
         return new JudgedStrike(
                 strike,
                 observation.answering(strike.inForceNanos(), strike.endedNanos()),
@@ -124,23 +135,29 @@ public final class Reach {
                 gap.orElse(null));
     }
 
-    private Optional<String> whyNotFelt(StrikeRecord strike) {
+    private Optional<Obstacle> whyNotFelt(StrikeRecord strike) {
         if (!strike.effective()) {
-            return Optional.of("its probe saw no effect (%.200s)".formatted(strike.probe()));
+            return Optional.of(
+                    Obstacle.notFelt("its probe saw no effect (%.200s)".formatted(strike.probe())));
         }
         if (strike.endedNanos() == Long.MAX_VALUE && !strike.links().isEmpty()) {
-            return Optional.of("the record ends before it was lifted");
+            return Optional.of(Obstacle.notFelt("the record ends before it was lifted"));
         }
         if (strike.impact().traffic() == StrikeImpact.Traffic.IDLE) {
             return Optional.of(
-                    "the nodes sent nothing over its links: if they rarely talk to each other, use longer faults (--pace), and if they never do, leave this fault out. If you use --cluster process, they may be bypassing its proxies: use --cluster netns");
+                    new Obstacle(
+                            Obstacle.Cause.NOT_FELT,
+                            "the nodes sent nothing over its links",
+                            "if they bypass the proxies, use --cluster netns; if they rarely talk, a longer --pace"));
         }
         boolean wereDown =
                 NEED_A_PROCESS.contains(strike.fault().kind())
                         && strike.nodes().stream()
                                 .allMatch(node ->
                                         isDown(node, strike.beganNanos(), strike.inForceNanos()));
-        return wereDown ? Optional.of("its nodes were already down") : Optional.empty();
+        return wereDown
+                ? Optional.of(Obstacle.notFelt("its nodes were already down"))
+                : Optional.empty();
     }
 
     private boolean isDown(String node, long fromNanos, long toNanos) {
@@ -173,76 +190,169 @@ public final class Reach {
         return attempts(fault).filter(Optional::isEmpty).count();
     }
 
-    /// What is missing if this run alone has to test all that the user asked for.
-    public List<Gap> gaps() {
-        if (goal.faults().isEmpty()) {
-            return gapInSeries().stream().toList();
-        }
-        return Stream.concat(
-                        gapOfLoad(/* isAlone= */ true).stream(),
-                        goal.faults().stream().flatMap(fault -> gapOf(fault).stream()))
-                .toList();
-    }
-
-    /// What keeps this run from contributing to a series or a search, whose other runs may supply the missing faults.
-    public Optional<Gap> gapInSeries() {
-        return gapOfLoad(/* isAlone= */ false).or(this::gapOfAllStrikes);
-    }
-
-    private Optional<Gap> gapOfLoad(boolean isAlone) {
-        if (goal.answers() == Goal.Answers.NOT_NEEDED) {
-            return Optional.empty();
-        }
+    /// Finds whether the clients got too few answers while the cluster was healthy.
+    ///
+    /// @param standsAlone false for a run of a series or a search, whose other runs may supply the faults that it lacks
+    public Optional<Gap> findSilence(boolean standsAlone) {
+        boolean needsFaults = standsAlone && !goal.faults().isEmpty();
         // A search strikes nodes during their recovery on purpose.
         return healthyTime
                 .gap()
                 .or(() ->
                         healthyTime
                                 .struckWhileSilent()
-                                .filter(gap -> isAlone || healthyTime.isMostlySilent()));
+                                .filter(gap -> needsFaults || healthyTime.isMostlySilent()))
+                .or(() -> needsFaults ? Optional.empty() : gapOfAllStrikes(standsAlone))
+                .map(Gap.Unanswered::new);
     }
 
-    private Optional<Gap> gapOfAllStrikes() {
+    /// Finds what further strikes and answers could still supply, while the load goes on. It counts on the final reads to show the
+    /// changes that are not overwritten.
+    public List<Gap> findGapsOfLoad() {
+        Stream<Gap> untested =
+                mistakes().stream()
+                        .filter(tested -> tested.isLacking() && tested.mistake().needsStrike())
+                        .map(tested -> explainLack(tested.mistake()));
+        return Stream.of(
+                        findSilence(/* standsAlone= */ true).stream(),
+                        findMissedFaults().stream(),
+                        untested)
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    /// Finds the requested faults of which no strike counts, or whose strikes have stopped working.
+    public List<Gap> findMissedFaults() {
+        Map<Obstacle, List<RequestedFault>> byObstacle = new LinkedHashMap<>();
+        List<Gap> gaps = new ArrayList<>();
+        for (RequestedFault fault : goal.faults()) {
+            findObstacle(fault)
+                    .ifPresentOrElse(
+                            obstacle ->
+                                    byObstacle
+                                            .computeIfAbsent(obstacle, first -> new ArrayList<>())
+                                            .add(fault),
+                            () -> findFinalDuds(fault).ifPresent(gaps::add));
+        }
+        byObstacle.forEach((obstacle, faults) -> gaps.add(new Gap.FaultsMissed(faults, obstacle)));
+        return gaps;
+    }
+
+    private Optional<Gap> findFinalDuds(RequestedFault fault) {
+        List<StrikeRecord> own =
+                records.stream()
+                        .filter(strike ->
+                                fault.includes(strike.fault().kind(), strike.fault().variant()))
+                        .toList();
+        int duds = (int) own.reversed().stream().takeWhile(strike -> !strike.effective()).count();
+        return duds >= FEW_DUDS && 2 * duds >= own.size()
+                ? Optional.of(new Gap.StrikesStoppedWorking(fault, duds, own.getLast().probe()))
+                : Optional.empty();
+    }
+
+    /// How far the run has tested each mistake of its goal.
+    public List<TestedMistake> mistakes() {
+        return opportunities().toList();
+    }
+
+    /// Returns the gap of a mistake that [lacks][TestedMistake#isLacking] an opportunity.
+    public Gap explainLack(Mistake mistake) {
+        return new Gap.NoOpportunity(mistake, opportunities().explainLack(mistake));
+    }
+
+    private Opportunities opportunities() {
+        if (opportunities == null) {
+            opportunities =
+                    new Opportunities(history, goal.probing(), all, findOutages(), gone.size());
+        }
+        return opportunities;
+    }
+
+    private List<Outage> findOutages() {
+        Map<Integer, List<FaultInjected>> injections =
+                history.nemesis(FaultInjected.class)
+                        .collect(Collectors.groupingBy(event -> event.fault().id()));
+        List<Outage> outages = new ArrayList<>();
+        for (StrikeRecord strike : records) {
+            List<FaultInjected> own = injections.getOrDefault(strike.fault().id(), List.of());
+            if (own.size() == 1 && whyNotFelt(strike).isEmpty()) {
+                Disruption.of(
+                                strike.fault().kind(),
+                                strike.nodes(),
+                                own.getFirst().cut(),
+                                goal.probing().nodes())
+                        .ifPresent(disruption -> outages.add(toOutage(strike, disruption)));
+            }
+        }
+        return outages;
+    }
+
+    private Outage toOutage(StrikeRecord strike, Disruption disruption) {
+        String leader = strike.leader();
+        boolean hasLed =
+                leader != null
+                        && disruption.victims().contains(leader)
+                        && leaders.whyDoubted(leader, strike.beganNanos()).isEmpty();
+        Calls during = all.between(strike.inForceNanos(), strike.endedNanos());
+        long othersWroteNanos =
+                during.list().stream()
+                        .filter(call ->
+                                call.isChange() && !disruption.victims().contains(call.node()))
+                        .mapToLong(Call::toNanos)
+                        .min()
+                        .orElse(Long.MAX_VALUE);
+        return new Outage(
+                disruption,
+                hasLed ? leader : "",
+                strike.beganNanos(),
+                strike.inForceNanos(),
+                strike.endedNanos(),
+                othersWroteNanos);
+    }
+
+    private Optional<Obstacle> gapOfAllStrikes(boolean standsAlone) {
         if (records.isEmpty()
                 || records.stream().anyMatch(strike -> observation.whyNot(strike).isEmpty())
-                || !healthyTime.isMostlySilent()) {
+                || !(healthyTime.isMostlySilent()
+                        || (standsAlone && healthyTime.hasSilentNode()))) {
             return Optional.empty();
         }
         return observation
                 .whyNot(records.getFirst())
                 .map(why ->
-                        new Gap(
-                                Gap.Cause.NOT_OBSERVED,
-                                "the clients could not observe any fault: " + why));
+                        new Obstacle(
+                                Obstacle.Cause.NOT_OBSERVED,
+                                "the clients could not observe any fault: " + why.problem(),
+                                why.advice()));
     }
 
     /// For each strike of this fault, why it does not count.
-    private Stream<Optional<Gap>> attempts(RequestedFault fault) {
+    private Stream<Optional<Obstacle>> attempts(RequestedFault fault) {
         return strikes.stream()
                 .filter(judged ->
                         fault.includes(
                                 judged.strike.fault().kind(), judged.strike.fault().variant()))
                 .map(judged ->
                         judged.counts() && fault.atLeader()
-                                ? leaders.whyMissed(judged.strike)
-                                        .map(why -> new Gap(Gap.Cause.NOT_FELT, why))
+                                ? leaders.whyMissed(judged.strike).map(Obstacle::notFelt)
                                 : Optional.ofNullable(judged.gap));
     }
 
-    private Optional<Gap> gapOf(RequestedFault fault) {
+    /// Finds why no strike of this fault counts; empty if one does.
+    private Optional<Obstacle> findObstacle(RequestedFault fault) {
         if (attempts(fault).anyMatch(Optional::isEmpty)) {
             return Optional.empty();
         }
         // The most telling reason is the most frequent one among the strikes that got furthest.
-        List<Gap> reasons = attempts(fault).flatMap(Optional::stream).toList();
-        Gap best =
+        List<Obstacle> reasons = attempts(fault).flatMap(Optional::stream).toList();
+        Obstacle best =
                 reasons.stream()
                         .max(
-                                Comparator.comparing(Gap::cause)
+                                Comparator.comparing(Obstacle::cause)
                                         .thenComparingInt(
                                                 gap -> Collections.frequency(reasons, gap)))
-                        .orElseGet(() -> new Gap(Gap.Cause.NOT_FELT, whyNotInjected(fault)));
-        return Optional.of(new Gap(best.cause(), best.sentence(), fault));
+                        .orElseGet(() -> Obstacle.notFelt(whyNotInjected(fault)));
+        return Optional.of(best);
     }
 
     private String whyNotInjected(RequestedFault fault) {

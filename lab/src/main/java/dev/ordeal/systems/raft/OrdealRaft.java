@@ -15,6 +15,7 @@ import dev.ordeal.nemesis.system.ClockReading;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.DurableFiles;
 import dev.ordeal.nemesis.system.ElectionTimeouts;
+import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.LendsJava;
 import dev.ordeal.nemesis.system.LinkEcho;
@@ -500,5 +501,10 @@ public record OrdealRaft(
     @Override
     public boolean storms(Placement node, Duration timeout) throws IOException {
         return status(node, timeout).storms();
+    }
+
+    @Override
+    public Failover failover() {
+        return Failover.AUTOMATIC;
     }
 }

@@ -172,6 +172,9 @@ public interface Cluster extends AutoCloseable {
     /// Ends disturbances without an injection. Raft promises progress only if messages arrive well within an election time-out (§5.6).
     default void calm() {}
 
+    /// Sets whether a power failure loses all unsynced data. Otherwise a simulated disk keeps a random part of it.
+    default void loseAllUnsyncedData(boolean losesAll) {}
+
     /// Is told that the nodes have started and answered, and that the load begins.
     default void beginLoad() {}
 

@@ -609,6 +609,11 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
+    public void loseAllUnsyncedData(boolean losesAll) {
+        disks.loseAllUnsyncedData(losesAll);
+    }
+
+    @Override
     public void calm() {
         if (isExact) {
             host.supervisor().orElseThrow().endLoad();

@@ -24,6 +24,9 @@ public interface NodeDisks extends AutoCloseable {
     /// Waits a moment for the worst time to lose power, if the disks can tell it.
     default void awaitBadMoment(NodeId node) {}
 
+    /// Sets whether [#losePower] leaves no unsynced data at all, on disks that would otherwise keep a random part of it.
+    default void loseAllUnsyncedData(boolean losesAll) {}
+
     /// Ends a node, or finds it dead. Its disk loses what was not synced.
     void losePower(NodeId node);
 

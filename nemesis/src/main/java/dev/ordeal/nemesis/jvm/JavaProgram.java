@@ -88,8 +88,8 @@ final class JavaProgram extends Program {
     }
 
     @Override
-    UndoneChanges loseUnsynced() {
-        return process.losePower();
+    UndoneChanges loseUnsynced(boolean losesAll) {
+        return losesAll ? process.losePower(0) : process.losePower();
     }
 
     @Override

@@ -85,8 +85,9 @@ final class LinuxNode extends Program {
 
     /// The files are real, and those of another process for the simulation.
     @Override
-    UndoneChanges loseUnsynced() {
+    UndoneChanges loseUnsynced(boolean losesAll) {
         process().host.timeWait.clear();
-        return Machine.outside(() -> process().disk.losePower());
+        return Machine.outside(
+                () -> losesAll ? process().disk.losePower(0) : process().disk.losePower());
     }
 }

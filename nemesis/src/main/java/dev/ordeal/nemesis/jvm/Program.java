@@ -45,7 +45,7 @@ abstract class Program {
     abstract void signal(int signal);
 
     /// What a loss of power undoes on the disk of its machine.
-    abstract UndoneChanges loseUnsynced();
+    abstract UndoneChanges loseUnsynced(boolean losesAll);
 
     /// Behind a burst that the reader of the log will report as a flood, lines are dropped and the program is stopped.
     void prints(String line) {
@@ -82,8 +82,10 @@ abstract class Program {
     }
 
     /// The disk of its machine loses what was not synced. `power.jsonl` records what that was, and the log says it in words.
-    final void losePower() {
-        UndoneChanges undone = loseUnsynced();
+    ///
+    /// @param losesAll false: the disk may keep a random part of it
+    final void losePower(boolean losesAll) {
+        UndoneChanges undone = loseUnsynced(losesAll);
         writeLog();
         ObjectNode loss =
                 JsonNodeFactory.instance.objectNode().put("logOffset", log.toFile().length());

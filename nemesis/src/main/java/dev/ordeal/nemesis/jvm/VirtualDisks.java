@@ -19,6 +19,7 @@ final class VirtualDisks implements NodeDisks {
 
     private final VirtualHost host;
     private int losses;
+    private boolean losesAll;
 
     VirtualDisks(VirtualHost host) {
         this.host = host;
@@ -46,9 +47,14 @@ final class VirtualDisks implements NodeDisks {
     }
 
     @Override
+    public void loseAllUnsyncedData(boolean all) {
+        losesAll = all;
+    }
+
+    @Override
     public void losePower(NodeId node) {
         host.kill(node);
-        host.program(node).losePower();
+        host.program(node).losePower(losesAll);
     }
 
     @Override

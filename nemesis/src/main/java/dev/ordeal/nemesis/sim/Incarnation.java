@@ -351,7 +351,7 @@ final class Incarnation implements Host {
         }
         drop();
         if (losesPower) {
-            machine.disk.losePower(machine.random);
+            machine.cutDiskPower();
         }
         for (OpenCall call : List.copyOf(calls)) {
             call.accept(machine.none(NoResponse.GONE));

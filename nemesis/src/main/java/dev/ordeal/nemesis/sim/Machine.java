@@ -161,12 +161,21 @@ final class Machine {
         }
     }
 
+    /// Lets the disk lose unsynced data: all of it, or a random part.
+    void cutDiskPower() {
+        if (cluster.losesAllUnsyncedData) {
+            disk.losePower();
+        } else {
+            disk.losePower(random);
+        }
+    }
+
     /// Kills the process, at once or within its next step; then it calls `dead`.
     void kill(boolean power, Runnable dead) {
         Incarnation dying = process;
         if (dying == null) {
             if (power) {
-                disk.losePower(random);
+                cutDiskPower();
             }
             dead.run();
             return;

@@ -90,6 +90,7 @@ public final class SimulatedCluster implements Cluster {
     private final Map<NodeId, Machine> nodes = new LinkedHashMap<>();
     private final Administrator administrator;
     final Deployment deployment;
+    boolean losesAllUnsyncedData;
     private final SimulatedSystem system;
     final Breaches breaches = new Breaches();
 
@@ -388,6 +389,11 @@ public final class SimulatedCluster implements Cluster {
     @Override
     public CompletableFuture<NodeId> next(Moment moment) {
         return moments.next(moment);
+    }
+
+    @Override
+    public void loseAllUnsyncedData(boolean losesAll) {
+        losesAllUnsyncedData = losesAll;
     }
 
     @Override

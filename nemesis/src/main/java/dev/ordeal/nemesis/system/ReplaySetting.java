@@ -32,10 +32,6 @@ public enum ReplaySetting {
     /// The history has no `flow` event that only tells how far an interrupted flow got.
     HISTORY_OMITS_INTERRUPTED_FLOWS,
 
-    /// The history has no goal and no events about the start and the impact of strikes, so thresholds decide whether the run has
-    /// tested enough.
-    HISTORY_OMITS_GOAL,
-
     /// A fault in real time waits only briefly for the cluster to answer, instead of waiting for a slow failover.
     FAULTS_WAIT_BRIEFLY,
 
@@ -72,7 +68,10 @@ public enum ReplaySetting {
     TABLES_ARE_READ_PLAINLY,
 
     /// The run does not read its keys before its first operation to look for data from before it.
-    KEYS_ARE_ASSUMED_EMPTY;
+    KEYS_ARE_ASSUMED_EMPTY,
+
+    /// A compare-and-set by version is sent only if its key has the expected value, and so never with an old version.
+    CAS_SENDS_ONLY_CURRENT_VERSION;
 
     /// Finds a setting by its name in plans.
     public static Optional<ReplaySetting> named(String name) {

@@ -124,6 +124,11 @@ public interface TestedSystem {
         return Claims.linearizable("register");
     }
 
+    /// Whether another node takes over by itself when the leader is isolated.
+    default Failover failover() {
+        return Failover.UNKNOWN;
+    }
+
     /// The workload of this name, if the system brings it. Its [#claims] then name it too.
     default Optional<OwnLoad> ownLoad(String workload) {
         return Optional.empty();

@@ -2,6 +2,7 @@ package dev.ordeal.results.night;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.StoredJson;
 import java.io.IOException;
@@ -80,6 +81,9 @@ public record Night(
         /// The coverage has the number of faults that took effect under this word and their kind.
         public static final String EFFECTIVE = "effective ";
 
+        /// In the coverage, the opportunities for a mistake are counted under this text and its id.
+        @Internal public static final String OPPORTUNITIES = "opportunities for ";
+
         /// Under this name, the coverage has the number of searches and tests that may hide a violation.
         public static final String DOUBTS = "inconclusive results";
 
@@ -120,9 +124,19 @@ public record Night(
 
         /// The kinds of faults that were asked for, and took effect in none of the runs.
         public List<String> neverStruck() {
+            return findZeros(EFFECTIVE);
+        }
+
+        /// The ids of the mistakes that its runs were meant to test, and for which none had an opportunity.
+        @Internal
+        public List<String> neverTested() {
+            return findZeros(OPPORTUNITIES);
+        }
+
+        private List<String> findZeros(String prefix) {
             return coverage.entrySet().stream()
-                    .filter(each -> each.getKey().startsWith(EFFECTIVE) && each.getValue() == 0)
-                    .map(each -> each.getKey().substring(EFFECTIVE.length()))
+                    .filter(each -> each.getKey().startsWith(prefix) && each.getValue() == 0)
+                    .map(each -> each.getKey().substring(prefix.length()))
                     .sorted()
                     .toList();
         }

@@ -34,21 +34,22 @@ final class Findings {
                                 .filter(finding -> !finding.isNotExercised())
                                 .map(Finding::check)
                                 .collect(Collectors.joining(", "))
-                        + cutShort(judgement)
+                        + describeLimits(judgement)
                 : verdict.sentence();
     }
 
-    /// The end of the sentence of a valid run.
-    static String cutShort(Judgement judgement) {
-        return judgement.wasCutShort() ? "; but the run was cut short" : "";
+    /// Returns the end of the sentence of a valid run, which says what it has left out.
+    static String describeLimits(Judgement judgement) {
+        return MistakeTable.describeLeftOut(judgement)
+                + (judgement.wasCutShort() ? "; but the run was cut short" : "");
     }
 
-    /// All but the one whether the run tested anything.
+    /// Returns the findings of all checks except `assumptions`.
     static Stream<Finding> promises(Judgement judgement) {
         return judgement.findings().stream().filter(Finding::isAboutAPromise);
     }
 
-    /// Whether this is the doubt that the run tested enough, which a violation has settled.
+    /// Whether this finding says that too little was tested, although another check found a violation.
     static boolean isMoot(Finding finding, Judgement judgement) {
         return !finding.isAboutAPromise()
                 && finding.verdict() instanceof Verdict.Undecided

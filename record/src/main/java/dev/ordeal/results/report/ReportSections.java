@@ -61,6 +61,13 @@ final class ReportSections {
                             false,
                             ReportSections::inevitability),
                     new Ours("statuses", StatusCounts.HEADING, false, ReportSections::statuses),
+                    new Ours(
+                            "mistakes",
+                            MistakeTable.HEADING,
+                            false,
+                            run ->
+                                    Optional.of(MistakeTable.of(run.judgement()))
+                                            .filter(table -> !table.rows().isEmpty())),
                     new Ours("checks", "What was checked", false, ReportSections::checks),
                     new Ours(
                             "facts",

@@ -11,6 +11,7 @@ import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.reach.TestedMistake;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RecordException;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A run in about 500 characters: the content of `summary.json`, from which lists of runs are made.
@@ -73,6 +75,7 @@ public record RunSummary(
     /// @param expected what the tested programs and their logs were to show, and whether they did
     /// @param mostlySilent whether the run is undecided, and only because its clients got no answers for most of the load
     /// @param counted for each entry of `--faults`, the number of strikes that counted; empty in older records
+    /// @param opportunities for each mistake that the run was meant to test, by its id, the number of opportunities
     public record Measured(
             long operations,
             long ok,
@@ -86,8 +89,12 @@ public record RunSummary(
             Map<String, Long> events,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Boolean> expected,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean mostlySilent,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> counted) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> counted,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> opportunities) {
         public Measured {
+            opportunities =
+                    Collections.unmodifiableMap(
+                            new TreeMap<>(Objects.requireNonNullElse(opportunities, Map.of())));
             counted =
                     Collections.unmodifiableMap(
                             new TreeMap<>(Objects.requireNonNullElse(counted, Map.of())));
@@ -96,6 +103,38 @@ public record RunSummary(
                             new TreeMap<>(Objects.requireNonNullElse(expected, Map.of())));
             effective = Collections.unmodifiableMap(new TreeMap<>(effective));
             events = Collections.unmodifiableMap(new TreeMap<>(events));
+        }
+
+        /// The figures of a run without mistakes to test.
+        public Measured(
+                long operations,
+                long ok,
+                long unknown,
+                double okPerSecond,
+                @Nullable Long p50Nanos,
+                @Nullable Long p99Nanos,
+                @Nullable Long leaderlessNanos,
+                int strikes,
+                Map<String, Long> effective,
+                Map<String, Long> events,
+                Map<String, Boolean> expected,
+                boolean mostlySilent,
+                Map<String, Long> counted) {
+            this(
+                    operations,
+                    ok,
+                    unknown,
+                    okPerSecond,
+                    p50Nanos,
+                    p99Nanos,
+                    leaderlessNanos,
+                    strikes,
+                    effective,
+                    events,
+                    expected,
+                    mostlySilent,
+                    counted,
+                    Map.of());
         }
 
         /// The figures of a run without the entries of `--faults`.
@@ -318,7 +357,13 @@ public record RunSummary(
                 events(run.nodes()),
                 expected,
                 isOnlySilent(run.judgement()),
-                run.judgement().countedFaults());
+                run.judgement().countedFaults(),
+                run.judgement().mistakes().stream()
+                        .filter(TestedMistake::isRequired)
+                        .collect(
+                                Collectors.toMap(
+                                        tested -> tested.mistake().id(),
+                                        TestedMistake::opportunities)));
     }
 
     private static boolean isOnlySilent(Judgement judgement) {

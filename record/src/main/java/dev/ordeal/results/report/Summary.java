@@ -42,7 +42,8 @@ public record Summary(String verdict, String sentence, String engine, String rea
         List<Finding> judged = Findings.promises(judgement).toList();
         String sentence =
                 verdict instanceof Verdict.Valid && judged.size() == 1
-                        ? judged.getFirst().verdict().sentence() + Findings.cutShort(judgement)
+                        ? judged.getFirst().verdict().sentence()
+                                + Findings.describeLimits(judgement)
                         : Findings.headline(judgement);
         return new Summary(
                 verdict.label(),

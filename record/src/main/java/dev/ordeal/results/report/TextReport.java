@@ -108,6 +108,7 @@ public final class TextReport {
         run.telling().ifPresent(story -> report.part("What happened", story.course()));
         run.diagram(MAX_MESSAGES).ifPresent(report::messages);
         report.checks(judgement);
+        report.part(MistakeTable.HEADING, MistakeTable.of(judgement).lines());
         report.part(StatusCounts.HEADING, StatusCounts.of(run.history()).lines());
         report.strikes(run.timeline.strikes(), verdict);
         report.figures(run.figures, run.timeline.okPerSecond(run.history()));
@@ -359,6 +360,9 @@ public final class TextReport {
         if (undecided.size() > (judgement.verdict() instanceof Verdict.Undecided ? 1 : 0)) {
             line("\nUndecided");
             undecided.forEach(f -> line("  " + f.check() + ": " + f.verdict().sentence()));
+        }
+        if (judgement.violated().isEmpty()) {
+            part("Also missing", judgement.furtherGaps().stream().map("  "::concat).toList());
         }
     }
 

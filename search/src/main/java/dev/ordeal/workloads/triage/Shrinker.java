@@ -15,6 +15,7 @@ import dev.ordeal.workloads.execute.SimulatedExecutor;
 import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.Disturbance;
 import dev.ordeal.workloads.plan.Episode;
+import dev.ordeal.workloads.plan.ProbePlan;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
@@ -122,6 +123,7 @@ final class Shrinker {
             shrinkEpisodes();
             return;
         }
+        leaveOutProbes();
         if (!isSimulated) {
             // Each run of real programs takes seconds. So the steps come first that make all later
             // runs short, or that decide the id of the bug.
@@ -139,6 +141,11 @@ final class Shrinker {
         if (singleOutMessages()) {
             leaveOutAll();
         }
+    }
+
+    /// Takes the plan without its probes, if the load alone shows the bug. Otherwise they stay, and may need no load at all.
+    private void leaveOutProbes() {
+        take(Stream.of(best.withRules(best.rules().with(ProbePlan.NONE))));
     }
 
     /// An episode aims its fault at an event, so it needs neither other seeds nor other times.

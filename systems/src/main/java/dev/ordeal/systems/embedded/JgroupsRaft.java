@@ -1,6 +1,7 @@
 package dev.ordeal.systems.embedded;
 
 import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Placement;
@@ -50,5 +51,10 @@ public final class JgroupsRaft extends JavaSystem implements Leadership, SelfCon
                 """
                         .formatted(own.host(), own.port(), hosts, members, node.id(), node.data());
         return program(node, List.of("jgroupsraft/Node.java"), node.id().name(), stack, mode);
+    }
+
+    @Override
+    public Failover failover() {
+        return Failover.AUTOMATIC;
     }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.systems.embedded;
 
+import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Placement;
@@ -24,5 +25,10 @@ public final class Ratis extends JavaSystem implements Leadership, SelfContained
                 node.peers(PEER, "%s=%s", ","),
                 node.data().toString(),
                 mode);
+    }
+
+    @Override
+    public Failover failover() {
+        return Failover.AUTOMATIC;
     }
 }

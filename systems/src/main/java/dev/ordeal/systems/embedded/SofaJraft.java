@@ -1,5 +1,6 @@
 package dev.ordeal.systems.embedded;
 
+import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Placement;
@@ -22,5 +23,10 @@ public final class SofaJraft extends JavaSystem implements Leadership, SelfConta
                 node.peers(PEER, "%2$s", ","),
                 node.data().toString(),
                 mode);
+    }
+
+    @Override
+    public Failover failover() {
+        return Failover.AUTOMATIC;
     }
 }

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
@@ -117,5 +118,10 @@ public final class Nats extends DescribedSystem
     public boolean ready(Placement node, Duration timeout) throws IOException {
         client(node, timeout).close();
         return true;
+    }
+
+    @Override
+    public Failover failover() {
+        return Failover.AUTOMATIC;
     }
 }

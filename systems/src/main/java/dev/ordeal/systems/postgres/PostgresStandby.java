@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Downloaded;
+import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
@@ -138,5 +139,10 @@ public final class PostgresStandby extends DescribedSystem
             Jdbc.close(primary);
             Jdbc.close(reads);
         }
+    }
+
+    @Override
+    public Failover failover() {
+        return Failover.NONE;
     }
 }

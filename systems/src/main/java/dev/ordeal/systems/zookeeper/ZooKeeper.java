@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
@@ -131,5 +132,10 @@ public final class ZooKeeper extends JavaSystem implements Leadership, SelfConta
         long last = transaction.find() ? Long.parseLong(transaction.group(1), 16) : 0;
         boolean leads = answer.contains("Mode: leader") || answer.contains("Mode: standalone");
         return NodeStatus.of(node.id(), leads, last >>> 32, last & 0xffff_ffffL);
+    }
+
+    @Override
+    public Failover failover() {
+        return Failover.AUTOMATIC;
     }
 }

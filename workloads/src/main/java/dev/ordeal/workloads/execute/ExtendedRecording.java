@@ -2,8 +2,8 @@ package dev.ordeal.workloads.execute;
 
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.Sufficiency;
 import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.plan.Extension;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Records a deterministic run. While too few of its strikes have counted, it starts over with a longer plan, so that one plan is still
+/// Records a deterministic run. While it has not tested enough, it starts over with a longer plan, so that one plan is still
 /// one run. The runs of a search are not extended, because they are judged together.
 record ExtendedRecording(Session session, Cancellation cancellation) {
     /// Returns the last run.
@@ -38,13 +38,18 @@ record ExtendedRecording(Session session, Cancellation cancellation) {
             RunRecord record = JudgedRun.record(directory);
             Optional<Extension> extension =
                     Extension.closing(
-                            record.reach().map(Reach::gaps).orElse(List.of()), scenario, attempt);
+                            Sufficiency.of(record).map(Sufficiency::gaps).orElse(List.of()),
+                            scenario,
+                            attempt);
             if (extension.isEmpty() || !record.history().hasEnded()) {
                 return judged;
             }
-            session.replan(extension.get().appendedTo(scenario.withRules(rules)));
+            session.replan(
+                    extension
+                            .get()
+                            .appendedTo(scenario.withRules(rules.with(scenario.rules().probes()))));
             session.note(
-                    "seed %s: too few strikes have counted, so the run starts over with %s s of load"
+                    "seed %s: too little was tested, so the run starts over with %s s of load"
                             .formatted(
                                     scenario.spec().seed(),
                                     session.plan().spec().time().toSeconds()));

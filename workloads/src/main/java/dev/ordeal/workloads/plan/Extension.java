@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.plan;
 
 import dev.ordeal.checker.reach.Gap;
+import dev.ordeal.checker.reach.Obstacle;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.checker.reach.RequestedFault;
 import dev.ordeal.nemesis.fault.Fault;
@@ -8,12 +9,12 @@ import dev.ordeal.nemesis.fault.Strike;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// More time and strikes for a plan whose run has left [gaps][Reach#gaps]. The strikes come one at a time, with a rest
+/// More time and strikes for a plan whose run has left [gaps][Gap]. The strikes come one at a time, with a rest
 /// before and after each, so that no fault hides another.
 ///
 /// @param strikes their times count from the beginning of the extension
@@ -36,7 +37,7 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
 
     /// In real time, even an unresponsive cluster gets one attempt, because the machine may have been busy.
     private static int attempts(List<Gap> gaps, boolean isRealTime) {
-        if (gaps.stream().anyMatch(gap -> gap.cause() == Gap.Cause.UNRESPONSIVE)) {
+        if (gaps.stream().anyMatch(Extension::isHopeless)) {
             return isRealTime ? 1 : 0;
         }
         return isRealTime ? REAL_TIME_ATTEMPTS : REST_NANOS.size();
@@ -45,7 +46,8 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
     /// Empty if there is nothing to gain, or the attempts are used up.
     ///
     /// @param attempt counted from 0
-    public static Optional<Extension> closing(List<Gap> gaps, Scenario scenario, int attempt) {
+    public static Optional<Extension> closing(List<Gap> allGaps, Scenario scenario, int attempt) {
+        List<Gap> gaps = allGaps.stream().filter(Extension::mayBeClosed).toList();
         RunSpec spec = scenario.spec();
         boolean isRealTime = spec.cluster().isRealTime();
         List<RequestedFault> requested = scenario.plan().requests().entries();
@@ -54,13 +56,15 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
         }
         // In real time, each strike waits for the recovery by itself.
         boolean needsRest =
-                !isRealTime && gaps.stream().anyMatch(gap -> gap.cause() == Gap.Cause.NOT_OBSERVED);
+                !isRealTime
+                        && gaps.stream()
+                                .anyMatch(gap -> hasCause(gap, Obstacle.Cause.NOT_OBSERVED));
         long rest = REST_NANOS.get(needsRest ? attempt : 0);
-        boolean isLoadLost = gaps.stream().anyMatch(gap -> gap.fault() == null);
+        boolean isLoadLost = gaps.stream().anyMatch(Gap.Unanswered.class::isInstance);
         List<RequestedFault> missing =
                 isLoadLost
                         ? requested
-                        : gaps.stream().map(Gap::fault).filter(Objects::nonNull).toList();
+                        : gaps.stream().flatMap(Extension::findMissedFaults).toList();
         // An earlier fault may have made most variants of a kind impossible, as a damaged disk does
         // to removals of members.
         int choices =
@@ -87,7 +91,53 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
             strikes.add(new Strike(0, at, duration, fault, random.nextLong()));
             at += duration + rest;
         }
-        return Optional.of(new Extension(strikes, at));
+        for (Fault fault : selectFaultsToProbe(gaps, scenario)) {
+            long duration = durationNanos(fault, scenario);
+            strikes.add(new Strike(0, at, duration, fault, random.nextLong()));
+            at += duration + rest;
+        }
+        return strikes.isEmpty() ? Optional.empty() : Optional.of(new Extension(strikes, at));
+    }
+
+    /// Selects the faults of two strikes for each mistake that has had no opportunity.
+    private static List<Fault> selectFaultsToProbe(List<Gap> gaps, Scenario scenario) {
+        ProbePlanner planner = new ProbePlanner(scenario);
+        return gaps.stream()
+                .flatMap(gap ->
+                        gap instanceof Gap.NoOpportunity lack
+                                ? planner.selectFaultFor(lack.mistake()).stream()
+                                : Stream.empty())
+                .distinct()
+                // The runner aims them at the leader and at a follower in turn.
+                .flatMap(fault -> Stream.of(fault, fault))
+                .toList();
+    }
+
+    /// Whether more time or more strikes can help.
+    private static boolean mayBeClosed(Gap gap) {
+        return gap instanceof Gap.Unanswered
+                || findMissedFaults(gap).findAny().isPresent()
+                || (gap instanceof Gap.NoOpportunity lack && lack.mistake().needsStrike());
+    }
+
+    private static boolean isHopeless(Gap gap) {
+        return hasCause(gap, Obstacle.Cause.UNRESPONSIVE)
+                || (gap instanceof Gap.NoOpportunity lack
+                        && lack.reason() == Gap.NoOpportunity.Reason.NO_FAILOVER);
+    }
+
+    private static boolean hasCause(Gap gap, Obstacle.Cause cause) {
+        return (gap instanceof Gap.Unanswered silence && silence.obstacle().cause() == cause)
+                || (gap instanceof Gap.FaultsMissed missed && missed.obstacle().cause() == cause);
+    }
+
+    private static Stream<RequestedFault> findMissedFaults(Gap gap) {
+        if (gap instanceof Gap.FaultsMissed missed) {
+            return missed.faults().stream();
+        }
+        return gap instanceof Gap.StrikesStoppedWorking stopped
+                ? Stream.of(stopped.fault())
+                : Stream.empty();
     }
 
     private static int strikesPerFault(RunSpec.ClusterKind cluster, int attempt, int variants) {
@@ -103,7 +153,7 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
     }
 
     /// The first planned strike of its kind shows the pace that the user chose.
-    private static long durationNanos(Fault fault, Scenario scenario) {
+    static long durationNanos(Fault fault, Scenario scenario) {
         long planned =
                 scenario.strikes().stream()
                         .filter(strike -> strike.fault().kind().equals(fault.kind()))
@@ -127,12 +177,11 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
     public Scenario appendedTo(Scenario scenario) {
         RunSpec spec = scenario.spec();
         Duration more = Duration.ofSeconds(Math.ceilDiv(lengthNanos, SECOND));
+        List<Strike> added = strikesFrom(spec.time().toNanos(), scenario.strikes());
+        RunRules rules = scenario.rules();
         return scenario.with(
-                spec.withTime(spec.time().plus(more)),
-                scenario.plan()
-                        .extended(
-                                SpareClients.removedFrom(scenario),
-                                more,
-                                strikesFrom(spec.time().toNanos(), scenario.strikes())));
+                        spec.withTime(spec.time().plus(more)),
+                        scenario.plan().extended(SpareClients.removedFrom(scenario), more, added))
+                .withRules(rules.with(rules.probes().holding(added)));
     }
 }

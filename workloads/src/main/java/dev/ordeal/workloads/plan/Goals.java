@@ -7,7 +7,6 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.OwnLoad;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,32 +66,28 @@ public final class Goals {
                                 variants.stream().allMatch(Fault::aimsAtTheLeader)));
     }
 
-    /// Returns what a run of this plan has to reach; empty if the plan records no goal.
-    public static Optional<Goal> of(Scenario scenario) {
-        if (scenario.rules().has(ReplaySetting.HISTORY_OMITS_GOAL)) {
-            return Optional.empty();
-        }
+    /// Returns what a run of this plan has to reach.
+    public static Goal of(Scenario scenario) {
         long longTimeout = scenario.timing() == null ? 0 : scenario.timing().loadTimeoutNanos();
         List<RequestedFault> entries = scenario.plan().requests().entries();
         Workload workload = scenario.spec().workload();
-        return Optional.of(
-                new Goal(
-                        entries,
-                        answers(scenario),
-                        Math.max(longTimeout, scenario.spec().operationTimeout().toNanos()),
-                        !entries.isEmpty() && !workload.finalReads(workload.key(1)).isEmpty()));
+        return new Goal(
+                entries,
+                answers(scenario),
+                Math.max(longTimeout, scenario.spec().operationTimeout().toNanos()),
+                !entries.isEmpty() && !workload.finalReads(workload.key(1)).isEmpty(),
+                new ProbePlanner(scenario).toProbing());
     }
 
     private static Goal.Answers answers(Scenario scenario) {
         RunSpec spec = scenario.spec();
-        if (scenario.isApplicationTry()
-                || !scenario.plan().episodes().isEmpty()
-                || scenario.onlyComparesVersions()
+        if (!scenario.plan().episodes().isEmpty() || scenario.onlyComparesVersions()) {
+            return Goal.Answers.TO_OWN_REQUESTS;
+        }
+        if (spec.upgradeFrom() != null
+                || scenario.isApplicationTry()
                 || spec.workload().name().equals(OwnLoad.TESTS)
                 || CheckRole.areOnlyOfProgress(scenario.checks())) {
-            return Goal.Answers.NOT_NEEDED;
-        }
-        if (spec.upgradeFrom() != null) {
             return Goal.Answers.WHILE_HEALTHY;
         }
         return spec.workload().own().isPresent()

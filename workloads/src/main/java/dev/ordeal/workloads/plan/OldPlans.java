@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 /// | 7 | the date and episodes |
 /// | 8 | upgrades and roles |
 /// | 9 | requested faults, and `plannedInVersion` for an older plan that is stored again |
-/// | 10 | `replaySettings`, in place of `plannedInVersion`, `hasLegacyReads` and `hasShortWaits` |
+/// | 10 | probes; `replaySettings`, in place of `plannedInVersion`, `hasLegacyReads` and `hasShortWaits` |
 final class OldPlans {
     /// The oldest version that can be converted.
     static final int MIN_VERSION = 2;
@@ -47,7 +47,6 @@ final class OldPlans {
             List.of(
                     ReplaySetting.FINAL_READS_ASK_ONE_NODE,
                     ReplaySetting.HEALING_IGNORES_FOLLOWERS,
-                    ReplaySetting.HISTORY_OMITS_GOAL,
                     ReplaySetting.TRIGGERS_IGNORE_DATAGRAMS,
                     ReplaySetting.NO_SPARE_CLIENTS,
                     ReplaySetting.CLIENTS_STAY_ON_THEIR_NODE,
@@ -106,6 +105,7 @@ final class OldPlans {
         if (takeFirstVersion(rules, version) < 9) {
             settings.addAll(BEFORE_9);
         }
+        settings.add(ReplaySetting.CAS_SENDS_ONLY_CURRENT_VERSION);
         // More reads would change the course of a simulation. Real nodes never repeat theirs, and
         // may have the data of the run that stored this plan.
         if (runsOn(plan, ClusterKind::isVirtual)) {

@@ -39,7 +39,8 @@ final class RulesJson {
                 new RunRules(
                         takePart(unread, Judging.DEFAULT, Judging.class),
                         takePart(unread, Waits.DEFAULT, Waits.class),
-                        takePart(unread, RunSettings.DEFAULT, RunSettings.class));
+                        takePart(unread, RunSettings.DEFAULT, RunSettings.class),
+                        takePart(unread, ProbePlan.NONE, ProbePlan.class));
         if (!unread.isEmpty()) {
             throw new IllegalArgumentException(
                     "rules: there is no rule \"%s\"".formatted(unread.fieldNames().next()));

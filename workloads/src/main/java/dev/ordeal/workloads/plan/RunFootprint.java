@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Estimates what a run needs until its reports are written, without drawing its plan. The figures for the heap are about twice
-/// the measured live data, because arrays grow by copying and the collector needs room. docs/inside/performance.md has the
-/// measurements, and docs/reference/running.md states the figures.
+/// the measured live data, because arrays grow by copying and the collector needs room. docs/reference/running.md states the
+/// figures.
 ///
 /// @param claim the consistency level that replaces the system's own; empty if none does
 /// @param hasFixedKeys whether the user forbids keys to retire

@@ -321,6 +321,12 @@ public record RunPlan(
         return Texts.PLAIN.value(VALUES / 100 * 97 + number, 0);
     }
 
+    /// A value that no planned operation writes, for probes.
+    @Internal
+    public static String valueOfProbe(int number) {
+        return Texts.PLAIN.value(VALUES / 100 * 96 + number, 0);
+    }
+
     /// A value that no planned operation writes, for the writes with which a run waits for followers.
     @Internal
     public static String valueAfterHealing(int number) {
@@ -404,6 +410,10 @@ public record RunPlan(
                         strikes.stream(),
                         episodes.stream().flatMap(episode -> episode.strike().stream()))
                 .toList();
+    }
+
+    RunPlan withStrikes(List<Strike> others) {
+        return new RunPlan(arrivals, others, demands, finalReads, episodes, requests);
     }
 
     RunPlan with(List<Arrival> others) {

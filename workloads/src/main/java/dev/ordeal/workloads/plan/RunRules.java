@@ -8,11 +8,11 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
-/// The rules of a run: what counts as a failure, how long it waits, and its further settings. A plan stores its rules, so that every
+/// The rules of a run: what counts as a failure, how long it waits, its further settings, and its probes. A plan stores its rules, so that every
 /// run of it goes and is judged in the same way.
-public record RunRules(Judging judging, Waits waits, RunSettings settings) {
+public record RunRules(Judging judging, Waits waits, RunSettings settings, ProbePlan probes) {
     public static final RunRules DEFAULT =
-            new RunRules(Judging.DEFAULT, Waits.DEFAULT, RunSettings.DEFAULT);
+            new RunRules(Judging.DEFAULT, Waits.DEFAULT, RunSettings.DEFAULT, ProbePlan.NONE);
 
     /// Whether the run has this setting.
     public boolean has(ReplaySetting setting) {
@@ -58,14 +58,18 @@ public record RunRules(Judging judging, Waits waits, RunSettings settings) {
     }
 
     public RunRules with(Judging other) {
-        return new RunRules(other, waits, settings);
+        return new RunRules(other, waits, settings, probes);
     }
 
     public RunRules with(Waits other) {
-        return new RunRules(judging, other, settings);
+        return new RunRules(judging, other, settings, probes);
     }
 
     public RunRules with(RunSettings other) {
-        return new RunRules(judging, waits, other);
+        return new RunRules(judging, waits, other, probes);
+    }
+
+    public RunRules with(ProbePlan other) {
+        return new RunRules(judging, waits, settings, other);
     }
 }

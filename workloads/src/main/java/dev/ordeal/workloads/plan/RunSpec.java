@@ -182,7 +182,7 @@ public record RunSpec(
         return load.timeout();
     }
 
-    /// The names of the checks of the run: those of the workload(), without checks that need streams that the nodes() do not write.
+    /// The names of the checks of the run: those of the workload, without checks that need streams that the nodes do not write.
     /// In simulation there is also the check of invariants, and clients of some systems can repeat their requests.
     public List<String> checks() {
         return checks("");
@@ -226,7 +226,7 @@ public record RunSpec(
         return checks;
     }
 
-    private List<String> workloadChecks(String claim) {
+    List<String> workloadChecks(String claim) {
         return Optional.of(claim)
                 .filter(level -> !level.isEmpty())
                 .or(() ->
@@ -340,7 +340,7 @@ public record RunSpec(
     }
 
     /// The names of the workload's operations that the system does not support.
-    Set<String> lacking() {
+    public Set<String> lacking() {
         return KnownSystems.named(system())
                 .<Set<String>>map(it -> it.claims().lacking())
                 .orElse(Set.of());
@@ -409,7 +409,7 @@ public record RunSpec(
         return new RunSpec(otherTarget, otherLoad, faults, seed, stopOnViolation);
     }
 
-    /// Whether this client only reads. That is the first client of each node, if nodes() have several. The other clients() of a
+    /// Whether this client only reads. That is the first client of each node, if nodes have several. The other clients of a
     /// deposed leader soon all wait for a change that it cannot commit; this one still sees whether its reads are stale.
     ///
     /// @param clientNodes the number of nodes to which clients connect

@@ -3,17 +3,22 @@ package dev.ordeal.workloads.run;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.SpareClients;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// The clients of a run, spread over its nodes in turn. It selects one for each operation.
 final class ClientPool implements AutoCloseable {
+    /// Probes have so many clients of their own at each node. Each connects when it is first needed.
+    static final int PROBE_CLIENTS = 3;
+
     private final RunSpec spec;
     private final Cluster cluster;
     private final LeaseProbe leaseProbe;
@@ -28,6 +33,9 @@ final class ClientPool implements AutoCloseable {
     /// So many of those take operations in turn. The others only step in for a busy one.
     private final int regular;
 
+    /// The clients from this one on belong to probes; 0 if probes share all clients.
+    private final int firstOfProbes;
+
     /// @param spares how many of the specified clients are [spare][SpareClients]
     /// @param reachesEveryNode whether nodes without a client of the load get one for the final reads
     ClientPool(
@@ -36,7 +44,8 @@ final class ClientPool implements AutoCloseable {
             LeaseProbe leaseProbe,
             List<Episode> episodes,
             int spares,
-            boolean reachesEveryNode) {
+            boolean reachesEveryNode,
+            boolean hasProbes) {
         this.spec = spec;
         this.leaseProbe = leaseProbe;
         boolean usesTemplates = spec.workload().own().filter(OwnLoad::usesTemplates).isPresent();
@@ -73,6 +82,13 @@ final class ClientPool implements AutoCloseable {
             rows = Math.max(rows, firstSpareClient() + nodes.size());
         }
         count = Math.max(count, rows * nodes.size());
+        // Clients with accounts are numbered, and the user may have no accounts for further ones.
+        if (hasProbes && cluster.sessions().filter(ClientSessions::hasAccounts).isEmpty()) {
+            firstOfProbes = count;
+            count += PROBE_CLIENTS * nodes.size();
+        } else {
+            firstOfProbes = 0;
+        }
         for (int slot = 0; slot < count; slot++) {
             NodeId node = nodes.get(slot % nodes.size());
             slots.add(new ClientSlot(slot, count, node, cluster::connect));
@@ -83,8 +99,9 @@ final class ClientPool implements AutoCloseable {
         return slots.size();
     }
 
+    /// The number of clients without the spare ones and those of probes.
     int sizeWithoutSpares() {
-        return slots.size() - (shared - regular);
+        return (firstOfProbes == 0 ? slots.size() : firstOfProbes) - (shared - regular);
     }
 
     int nodeCount() {
@@ -167,6 +184,17 @@ final class ClientPool implements AutoCloseable {
 
     Optional<ClientSlot> freeAt(NodeId node) {
         return slots.stream().filter(slot -> slot.free() && slot.node().equals(node)).findFirst();
+    }
+
+    /// Selects a free client of probes at this node, if possible one that is connected.
+    Optional<ClientSlot> freeForProbe(NodeId node) {
+        return slots.subList(firstOfProbes, slots.size()).stream()
+                .filter(slot -> slot.free() && slot.node().equals(node))
+                .min(Comparator.comparing(slot -> !slot.isOpen()));
+    }
+
+    boolean isOfProbes(ClientSlot slot) {
+        return firstOfProbes > 0 && Math.floorMod(slot.process(), slots.size()) >= firstOfProbes;
     }
 
     /// The client that once had this process number; empty if its node does not have the operation.

@@ -82,6 +82,7 @@ final class Clients implements AutoCloseable {
     private @Nullable UnreadableAnswers unreadable;
     private @Nullable LeaderSeekers seekers;
     private @Nullable KeyTag keyTag;
+    private @Nullable NodeId lastWriter;
 
     /// Creates the clients that a run of this plan needs.
     static Clients of(Scenario scenario, Cluster cluster, Recorder recorder) {
@@ -93,7 +94,8 @@ final class Clients implements AutoCloseable {
                         recorder.leaseProbe,
                         scenario.plan().episodes(),
                         spec.clients() - SpareClients.removedFrom(scenario).clients(),
-                        scenario.settlesFinalReads());
+                        scenario.settlesFinalReads(),
+                        scenario.rules().probes().sendsProbes());
         return new Clients(spec, cluster, recorder, pool);
     }
 
@@ -108,7 +110,8 @@ final class Clients implements AutoCloseable {
                         recorder.leaseProbe,
                         List.of(),
                         0,
-                        /* reachesEveryNode= */ false));
+                        /* reachesEveryNode= */ false,
+                        /* hasProbes= */ false));
     }
 
     private Clients(RunSpec spec, Cluster cluster, Recorder recorder, ClientPool pool) {
@@ -191,6 +194,15 @@ final class Clients implements AutoCloseable {
         List<String> all = new ArrayList<>();
         failures.forEach((node, why) -> all.add(node + ": " + why));
         return all.isEmpty() ? "no node answered" : String.join("; ", all);
+    }
+
+    /// The node that has last acknowledged a change; empty if none has.
+    Optional<NodeId> lastWriter() {
+        return Optional.ofNullable(lastWriter);
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 
     boolean idle() {
@@ -285,7 +297,7 @@ final class Clients implements AutoCloseable {
         Call call = new Call(slot, slot.process(), operation, scheduler.nanos(), id, again, then);
         open.put(slot, call);
         recorder.leaseProbe.noteBegun(slot.node(), operation, call.beganNanos);
-        recorder.invoke(call.process, operation, slot.node().name(), id);
+        recorder.invoke(call.process, operation, slot.node().name(), id, pool.isOfProbes(slot));
         return call;
     }
 
@@ -338,6 +350,7 @@ final class Clients implements AutoCloseable {
         switch (completion) {
             case Completion.Ok done -> {
                 countAnswer(call.operation);
+                lastWriter = call.operation.reads() ? lastWriter : call.slot.node();
                 if (spec.workload().own().isEmpty()) {
                     seen.note(call.operation, done);
                 }

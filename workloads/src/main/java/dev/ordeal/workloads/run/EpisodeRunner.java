@@ -169,7 +169,14 @@ final class EpisodeRunner {
             long extraNanos = strike.durationNanos();
             CompletableFuture<Void> over = new CompletableFuture<>();
             var unused = load.over().thenAccept(over::complete);
-            Strikes own = new Strikes(cluster, recorder, List.of(strike), spec.cluster(), over);
+            Strikes own =
+                    new Strikes(
+                            cluster,
+                            recorder,
+                            List.of(strike),
+                            spec.cluster(),
+                            over,
+                            StrikeProber.NONE);
             strikes.add(own);
             CompletableFuture<Void> lifted =
                     own.run(RecoveryWait.brief(() -> clients.ok), load.nanos());

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /// Retires the keys of a long run. Each planned key stands for a *lane*, whose operations go to one real key at a time. That
 /// happens during the run and not in the plan, because it depends on the outcomes.
@@ -33,15 +34,15 @@ final class KeyRotation {
     private final Workload workload;
     private final KeyLifetime lifetime;
     private final LongSupplier clock;
+    private final Supplier<String> freshKeys;
     private final long overdueNanos;
     private final SplittableRandom random;
     private final Map<String, Lane> lanes = new LinkedHashMap<>();
 
-    /// If the workload changes its keys by itself, all keys that it has used count as retired.
-    private final Set<String> usedByPlan = new HashSet<>();
+    /// The keys that count as retired from their first use: those of probes, and of a workload that changes its keys by itself.
+    private final Set<String> retiredAtOnce = new HashSet<>();
 
     private final List<String> retired = new ArrayList<>();
-    private int lastNumber;
     private long reads;
 
     /// The operation to send in place of a planned one, and who needs its outcome.
@@ -83,17 +84,25 @@ final class KeyRotation {
         }
     }
 
-    KeyRotation(RunSpec spec, KeyLifetime lifetime, LongSupplier clock) {
+    KeyRotation(
+            RunSpec spec, KeyLifetime lifetime, LongSupplier clock, Supplier<String> freshKeys) {
         this.workload = spec.workload();
         this.lifetime = lifetime;
         this.clock = clock;
         overdueNanos = spec.timeout().toNanos() / 10;
         random = new SplittableRandom(spec.seed());
-        lastNumber = spec.keys() + FreshKeyTrial.KEYS;
+        this.freshKeys = freshKeys;
     }
 
     List<String> inUse() {
         return lanes.values().stream().map(lane -> lane.key.name).toList();
+    }
+
+    /// Adds a key of a probe to the retired ones.
+    void retire(String key) {
+        if (retiredAtOnce.add(key)) {
+            retired.add(key);
+        }
     }
 
     /// The oldest first.
@@ -110,7 +119,7 @@ final class KeyRotation {
                     workload.read(retired.get(random.nextInt(retired.size()))).orElseThrow());
         }
         if (lifetime.equals(KeyLifetime.PLANNED)) {
-            workload.keys(planned).stream().filter(usedByPlan::add).forEach(retired::add);
+            workload.keys(planned).stream().filter(retiredAtOnce::add).forEach(retired::add);
             return new Routed(planned);
         }
         Lane lane = lanes.computeIfAbsent(planned.requiredKey(), this::newLane);
@@ -167,7 +176,7 @@ final class KeyRotation {
     }
 
     private Routed move(Lane lane, Operation planned) {
-        String fresh = workload.key(++lastNumber);
+        String fresh = freshKeys.get();
         lane.isMoving = true;
         return new Routed(
                 workload.opening(fresh).orElseGet(() -> onKey(planned, fresh)),

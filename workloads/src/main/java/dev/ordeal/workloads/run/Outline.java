@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /// As much of the history so far as the [Overtime] needs to see which nodes have answered when: all events of the faults, and the
-/// operations without their keys and results.
+/// operations without their results.
 ///
 /// It is evaluated while the load runs, so it must stay small. Of a long plan it keeps an even sample of the operations of each
 /// node and kind. That only decides whether to strike again; the verdict is that of the whole history.
@@ -47,12 +47,17 @@ final class Outline {
         events.add(event);
     }
 
-    /// Adds the beginning of an operation, if it belongs to the sample.
+    /// Adds the beginning of an operation, if it belongs to a probe or to the sample.
     void addInvocation(
-            long nanos, long process, String node, String f, Consumer<HistoryLog> event) {
+            long nanos,
+            long process,
+            String node,
+            String f,
+            boolean isOfProbe,
+            Consumer<HistoryLog> event) {
         Series series = new Series(node, f);
         Long last = lastKeptNanos.get(series);
-        if (last == null || nanos - last >= spacingNanos) {
+        if (isOfProbe || last == null || nanos - last >= spacingNanos) {
             lastKeptNanos.put(series, nanos);
             keptProcesses.add(process);
             events.add(event);

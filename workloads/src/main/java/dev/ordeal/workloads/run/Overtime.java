@@ -3,6 +3,7 @@ package dev.ordeal.workloads.run;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.reach.Gap;
+import dev.ordeal.checker.reach.Obstacle;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Strike;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Prolongs a load in real time while the run has [gaps][Reach#gaps]: it waits for missing answers, and strikes again.
+/// Prolongs a load in real time while the run has [gaps][Gap]: it waits for missing answers, and strikes again.
 /// A run in simulated time starts over with a longer plan instead, so that its stored plan repeats it exactly.
 final class Overtime {
     private static final long SECOND = 1_000_000_000L;
@@ -29,6 +30,7 @@ final class Overtime {
     private final Cluster cluster;
     private final Recorder recorder;
     private final RecoveryWait recovery;
+    private final StrikeProber prober;
     private final LoadTime load;
     private final Outline outline;
 
@@ -44,7 +46,9 @@ final class Overtime {
             Cluster cluster,
             Recorder recorder,
             RecoveryWait recovery,
+            StrikeProber prober,
             LoadTime load) {
+        this.prober = prober;
         this.scenario = scenario;
         this.cluster = cluster;
         this.recorder = recorder;
@@ -65,7 +69,7 @@ final class Overtime {
     }
 
     private List<Gap> gaps() {
-        return Reach.of(outline.toHistory()).map(Reach::gaps).orElse(List.of());
+        return Reach.of(outline.toHistory()).map(Reach::findGapsOfLoad).orElse(List.of());
     }
 
     /// Call it when the planned faults are lifted. Completes when its own are lifted, too.
@@ -99,8 +103,9 @@ final class Overtime {
                     boolean mayHelp =
                             gaps.stream()
                                     .anyMatch(gap ->
-                                            gap.cause() == Gap.Cause.NOT_OBSERVED
-                                                    && gap.fault() != null);
+                                            gap instanceof Gap.FaultsMissed missed
+                                                    && missed.obstacle().cause()
+                                                            == Obstacle.Cause.NOT_OBSERVED);
                     return mayHelp && stepNanos < MAX_STEP_NANOS && !time.isOver()
                             ? awaitAnswers(time, 2 * stepNanos)
                             : completedFuture(gaps);
@@ -110,7 +115,10 @@ final class Overtime {
     private CompletableFuture<Void> strike(Extension extension, LoadTime time) {
         List<Strike> added = extension.strikesFrom(time.nanos() - loadStartNanos, strikes);
         strikes.addAll(added);
-        current = new Strikes(cluster, recorder, added, scenario.spec().cluster(), time.over());
+        prober.hold(added);
+        current =
+                new Strikes(
+                        cluster, recorder, added, scenario.spec().cluster(), time.over(), prober);
         return current.run(recovery, loadStartNanos);
     }
 

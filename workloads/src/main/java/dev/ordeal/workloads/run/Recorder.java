@@ -68,10 +68,11 @@ final class Recorder {
     private @Nullable EventList kept;
     private @Nullable Outline outline;
 
-    /// Null if the plan records no goal. The history then has no events about the start and the impact of strikes either.
+    /// Null in tests of single parts of the runner. The history then has no events about the start and the impact of strikes either.
     private final @Nullable Goal goal;
 
     private @Nullable String leader;
+    private @Nullable NodeId lastStruckLeader;
     private boolean wasDisturbed;
     private boolean recordsOperations = true;
     private boolean omitsInterruptedFlows;
@@ -84,8 +85,7 @@ final class Recorder {
     /// Creates the recorder for a run of this plan.
     static Recorder of(
             Scenario scenario, HistoryLog history, Scheduler scheduler, long originNanos) {
-        Recorder recorder =
-                new Recorder(history, scheduler, originNanos, Goals.of(scenario).orElse(null));
+        Recorder recorder = new Recorder(history, scheduler, originNanos, Goals.of(scenario));
         if (scenario.rules().has(ReplaySetting.HISTORY_OMITS_INTERRUPTED_FLOWS)) {
             recorder.omitInterruptedFlows();
         }
@@ -249,6 +249,16 @@ final class Recorder {
 
     /// @param id the session and number under which the nodes know the operation
     void invoke(long process, Operation operation, String node, Optional<OperationId> id) {
+        invoke(process, operation, node, id, /* isOfProbe= */ false);
+    }
+
+    /// @param isOfProbe whether the outline must keep it
+    void invoke(
+            long process,
+            Operation operation,
+            String node,
+            Optional<OperationId> id,
+            boolean isOfProbe) {
         long now = now();
         Object argument = operation.argument();
         Result value = argument == null ? new Result.Unknown() : new Result.Value(argument);
@@ -264,7 +274,8 @@ final class Recorder {
                     process,
                     node,
                     f,
-                    it -> it.invoke(now, process, f, null, value, node, null, 0));
+                    isOfProbe,
+                    it -> it.invoke(now, process, f, operation.key(), value, node, null, 0));
         }
     }
 
@@ -276,7 +287,8 @@ final class Recorder {
         if (outline != null && recordsOperations) {
             boolean isOk = result.completion() instanceof Completion.Ok;
             outline.addCompletion(
-                    process, completion(now, process, operation.f(), null, isOk ? DONE : result));
+                    process,
+                    completion(now, process, operation.f(), operation.key(), isOk ? DONE : result));
         }
     }
 
@@ -287,6 +299,9 @@ final class Recorder {
             switch (result.completion()) {
                 case Completion.Ok(var seen, long version) ->
                         it.ok(now, process, f, key, seen, version);
+                // A mismatch is an observation, which the model of a bank has no place for.
+                case Completion.Refused refused when f.equals(Operation.TRANSFER) ->
+                        it.fail(now, process, f, key, "not enough money");
                 case Completion.Refused(long version) -> it.mismatch(now, process, f, key, version);
                 case Completion.Failed(var why) -> it.fail(now, process, f, key, why);
                 case Completion.Unknown(var why) -> it.info(now, process, f, key, why);
@@ -322,6 +337,7 @@ final class Recorder {
     void began(Strike strike, Course course, @Nullable NodeId currentLeader) {
         wasDisturbed = true;
         NodeId named = currentLeader == null && leader != null ? new NodeId(leader) : currentLeader;
+        lastStruckLeader = named;
         boolean hitsLeader =
                 (currentLeader != null && strike.fault().aimsAtTheLeader())
                         || (named != null
@@ -330,6 +346,11 @@ final class Recorder {
         annotate(
                 new StrikeStart(strike.id(), named == null ? null : named.name(), hitsLeader)
                         ::toEvent);
+    }
+
+    /// The node that led when the latest strike began; empty if none is known to have led.
+    Optional<NodeId> lastStruckLeader() {
+        return Optional.ofNullable(lastStruckLeader);
     }
 
     void measured(Strike strike, StrikeImpact impact) {

@@ -8,7 +8,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
-/// Waits after a fault until a cluster in real time answers again, and keeps account of the time that this takes from the load.
+/// Waits after a fault until a cluster answers again or a probe is done, and keeps account of the time that this takes from the load.
 final class RecoveryWait {
     private static final long MILLI = 1_000_000L;
 
@@ -29,6 +29,16 @@ final class RecoveryWait {
     private CompletableFuture<Void> recovered = completedFuture(null);
     private long nextOperationNanos = Long.MIN_VALUE;
     private long lostNanos;
+
+    /// The number of probes for which the strikes wait.
+    private int delays;
+
+    /// Completes when there is no such probe any more.
+    private CompletableFuture<Void> undelayed = completedFuture(null);
+
+    private long delayedSinceNanos;
+    private long delayedNanos;
+    private boolean awaitsAnswersBetweenStrikes;
 
     private RecoveryWait(LongSupplier answers, boolean awaitsOverdue) {
         this.answers = answers;
@@ -65,22 +75,67 @@ final class RecoveryWait {
 
     /// Whether a load that has exceeded its planned time by this much should go on, to make up for slow recoveries.
     boolean needsMoreLoad(long exceededNanos) {
-        return !recovered.isDone() || (lostNanos > 0 && exceededNanos < lostNanos);
+        return !recovered.isDone()
+                || delays > 0
+                || (lostNanos() > 0 && exceededNanos < lostNanos());
     }
 
     /// Whether to send an operation that is due. Nodes that are short of CPU never catch up with the full load, so they get less of it
     /// while an answer is overdue.
     boolean admitsOperation(long nowNanos) {
-        if (isSilent && nowNanos < nextOperationNanos) {
+        boolean isThrottled = isSilent || (delays > 0 && nowNanos - delayedSinceNanos > DUE_NANOS);
+        if (isThrottled && nowNanos < nextOperationNanos) {
             return false;
         }
         nextOperationNanos = nowNanos + TRICKLE_NANOS;
         return true;
     }
 
-    /// Complete unless an answer is overdue, or the cluster is resting after one.
+    /// The time that slow recoveries and probes have taken from the load so far.
+    long lostNanos() {
+        return lostNanos + delayedNanos;
+    }
+
+    /// The part of that for which strikes have waited for probes that are over.
+    long delayedNanos() {
+        return delayedNanos;
+    }
+
+    /// Complete unless an answer is overdue, the cluster is resting after one, or a probe delays the strikes.
     CompletableFuture<Void> recovered() {
-        return recovered;
+        return delays == 0 ? recovered : CompletableFuture.allOf(recovered, undelayed);
+    }
+
+    /// Keeps further strikes from beginning until a part of a probe is done, and makes up for that time at the end of the load.
+    /// Completes with that part.
+    CompletableFuture<Void> delayStrikesUntil(CompletableFuture<Void> done, LoadTime load) {
+        if (done.isDone()) {
+            return done;
+        }
+        if (delays++ == 0) {
+            undelayed = new CompletableFuture<>();
+            delayedSinceNanos = load.nanos();
+        }
+        return done.whenComplete((result, failure) -> {
+            if (--delays == 0) {
+                delayedNanos += load.nanos() - delayedSinceNanos;
+                CompletableFuture<Void> waiting = undelayed;
+                // The strike that has waited for its probe goes first.
+                var unused = load.scheduler().after(0, () -> waiting.complete(null));
+            }
+        });
+    }
+
+    /// From now on, strikes in simulated time wait for an answer after the previous one, too.
+    void awaitAnswersBetweenStrikes() {
+        awaitsAnswersBetweenStrikes = true;
+    }
+
+    /// Waits for an answer after a strike in simulated time, if the system has shown that it recovers slowly.
+    CompletableFuture<Void> awaitIfSlow(LoadTime load) {
+        return awaitsAnswersBetweenStrikes && recovered.isDone()
+                ? await(load, 0)
+                : completedFuture(null);
     }
 
     /// @param gapNanos the planned time until the next fault

@@ -25,6 +25,7 @@ final class Rounds {
     private final List<Strike> planned;
     private final RunSpec.ClusterKind kind;
     private final LoadTime load;
+    private final StrikeProber prober;
     private final List<Timing.Round> later;
     private final CompletableFuture<Void> firstOver;
     private final List<Strikes> begun = new ArrayList<>();
@@ -37,7 +38,9 @@ final class Rounds {
             List<Strike> planned,
             RunSpec.ClusterKind kind,
             CompletableFuture<Void> loadOver,
-            List<Timing.Round> later) {
+            List<Timing.Round> later,
+            StrikeProber prober) {
+        this.prober = prober;
         this.cluster = cluster;
         this.recorder = recorder;
         this.planned = planned;
@@ -45,7 +48,7 @@ final class Rounds {
         this.later = later;
         load = new LoadTime(cluster.scheduler(), loadOver);
         firstOver = later.isEmpty() ? loadOver : loadOver.copy();
-        begun.add(new Strikes(cluster, recorder, strikesOf(0), kind, firstOver));
+        begun.add(new Strikes(cluster, recorder, strikesOf(0), kind, firstOver, prober));
     }
 
     /// The strikes of the round that began last.
@@ -92,7 +95,7 @@ final class Rounds {
             return completedFuture(null);
         }
         cluster.beginRound(later.get(round - 1));
-        begun.add(new Strikes(cluster, recorder, remaining, kind, endOf(round)));
+        begun.add(new Strikes(cluster, recorder, remaining, kind, endOf(round), prober));
         return current().run(answers, originNanos);
     }
 

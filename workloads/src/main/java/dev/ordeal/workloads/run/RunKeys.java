@@ -3,16 +3,20 @@ package dev.ordeal.workloads.run;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.AgedKeys;
+import dev.ordeal.checker.reach.FreshKeyEvents;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.workload.KeyLifetime;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +42,15 @@ final class RunKeys {
     private final OldData oldData;
     private OldData.Keys chosen = OldData.Keys.PLANNED;
 
+    private final boolean readsLag;
+
+    /// The keys of probes that the final reads must cover, unless they have retired.
+    private final Set<String> probedKeys = new LinkedHashSet<>();
+
+    private boolean probesFreshKeys;
+    private int usedFreshKeys;
+    private int sharedKeys;
+
     /// Null if the run keeps its keys.
     private @Nullable KeyRotation rotation;
 
@@ -54,6 +67,7 @@ final class RunKeys {
         this.recorder = recorder;
         this.readiness = readiness;
         this.polling = new Polling(cluster.scheduler());
+        this.readsLag = scenario.staleReadsCheck().isPresent();
         this.oldData = new OldData(scenario, cluster, clients, recorder);
     }
 
@@ -67,25 +81,31 @@ final class RunKeys {
         return oldData.note();
     }
 
-    /// Decides whether the keys retire. Call it when the cluster has given its first answers.
+    /// Decides whether the keys retire, and whether probes get fresh ones. Call it when the cluster has given its first answers.
     CompletableFuture<Void> prepare() {
-        boolean readsLag = scenario.staleReadsCheck().isPresent();
         long operations = scenario.plan().arrivals().size();
         KeyLifetime lifetime =
                 KeyLifetime.of(spec.workload())
                         .map(usual -> readsLag ? usual.withLaggingReads(operations) : usual)
                         .orElse(null);
-        if (lifetime == null || !scenario.rules().settings().retiresKeys()) {
+        boolean retires = scenario.rules().settings().retiresKeys();
+        if (lifetime == null || !(retires || scenario.rules().probes().probesFreshKeys())) {
             return completedFuture(null);
         }
         FreshKeyTrial trial =
                 new FreshKeyTrial(spec, clients, recorder, polling, readsLag ? LAG_NANOS : 0);
         return freshKeysWork(lifetime, trial)
                 .thenCompose(work -> {
-                    if (work) {
-                        rotation = new KeyRotation(spec, lifetime, cluster.scheduler()::nanos);
-                    } else {
-                        recorder.add(AgedKeys::freshKeyFailed);
+                    probesFreshKeys = work && scenario.rules().probes().probesFreshKeys();
+                    if (!work) {
+                        recorder.add(FreshKeyEvents::failed);
+                    } else if (retires) {
+                        rotation =
+                                new KeyRotation(
+                                        spec,
+                                        lifetime,
+                                        cluster.scheduler()::nanos,
+                                        this::takeFreshKey);
                     }
                     return trial.hasChangedFirstKey() ? readiness.open() : completedFuture(null);
                 });
@@ -106,19 +126,64 @@ final class RunKeys {
         };
     }
 
+    private String takeFreshKey() {
+        return spec.workload().key(spec.keys() + FreshKeyTrial.KEYS + ++usedFreshKeys);
+    }
+
+    /// A key for a probe, and the operations that must succeed before others on it.
+    record ProbeKey(String name, List<Operation> openings) {}
+
+    /// Takes a fresh key for a probe or, if the run has none, the next of the load's keys.
+    ProbeKey takeProbeKey() {
+        if (!probesFreshKeys) {
+            return new ProbeKey(spec.workload().key(1 + sharedKeys++ % spec.keys()), List.of());
+        }
+        String key = takeFreshKey();
+        return new ProbeKey(key, spec.workload().openings(key));
+    }
+
+    /// Has the keys of a probe's operation read at the end, unless they are linearizable registers. Probes read those back at once, so
+    /// that a store whose keys expire is not accused of losing them.
+    void noteProbed(Operation operation) {
+        if (!isReadBackAtOnce()) {
+            requireFinalRead(operation);
+        }
+    }
+
+    void requireFinalRead(Operation operation) {
+        for (String key : spec.workload().keys(operation)) {
+            if (rotation != null && probesFreshKeys && !isReadBackAtOnce()) {
+                rotation.retire(key);
+            } else {
+                probedKeys.add(key);
+            }
+        }
+    }
+
+    /// Takes back [#requireFinalRead] for a register that a probe has read.
+    void noteReadBack(Operation change) {
+        if (isReadBackAtOnce()) {
+            spec.workload().keys(change).forEach(probedKeys::remove);
+        }
+    }
+
+    private boolean isReadBackAtOnce() {
+        return Claims.readsMayLag(spec.workload().name()) && !readsLag;
+    }
+
     KeyRotation.Routed route(Operation planned) {
         return rotation == null ? new KeyRotation.Routed(planned) : rotation.route(planned);
     }
 
     /// The final reads of the keys that are still in use.
     Collection<Operation> finalReads(Collection<Operation> planned) {
-        return rotation == null
-                ? planned
-                : Stream.concat(
+        Stream<Operation> ofLoad =
+                rotation == null
+                        ? planned.stream()
+                        : Stream.concat(
                                 planned.stream().limit(Math.max(spec.keys(), KEYS_OF_DEMANDS)),
-                                readsOf(rotation.inUse()))
-                        .distinct()
-                        .toList();
+                                readsOf(rotation.inUse()));
+        return Stream.concat(ofLoad, readsOf(List.copyOf(probedKeys))).distinct().toList();
     }
 
     private Stream<Operation> readsOf(List<String> keys) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// A run has four phases:
 ///
 /// ```
-/// start  Readiness  start the nodes; wait for a leader, and for answers to a change and a read
+/// start  Readiness  start the nodes; wait for a leader, and for answers to a change and a read; send the first probe
 /// load   Load       send operations and inject faults: timed arrivals, episodes, or either of them during an upgrade
 /// heal   Healing    lift every fault; wait for answers to a read, and then to a change of its key
 /// final  Healing    read every key through several nodes; wait until all nodes have applied the same entries
@@ -52,6 +52,7 @@ public final class Runner {
     private final RunKeys keys;
     private final Healing healing;
     private final Traffic traffic;
+    private final Probes probes;
     private final Timetable timetable;
     private final Load load;
 
@@ -86,7 +87,19 @@ public final class Runner {
         keys = new RunKeys(scenario, cluster, clients, recorder, readiness);
         healing = new Healing(scenario, cluster, clients, recorder, readiness, keys, checkPrograms);
         traffic = new Traffic(scenario, scheduler, clients, keys, readiness, healing);
-        timetable = new Timetable(scenario, cluster, recorder, clients, readiness, traffic, stop);
+        probes =
+                new Probes(
+                        scenario, cluster, recorder, clients, keys, traffic.recoveryWait(), stop);
+        timetable =
+                new Timetable(
+                        scenario,
+                        cluster,
+                        recorder,
+                        clients,
+                        readiness,
+                        traffic,
+                        stop,
+                        probes.ofStrikes());
         load = Load.of(scenario, cluster, recorder, clients, timetable, healing);
         if (scenario.spec().stopOnViolation()) {
             recorder.watchedBy(ViolationWatch.of(scenario, scheduler, this::endLoadAt));
@@ -118,6 +131,7 @@ public final class Runner {
                         .thenCompose(opened -> readiness.awaitFirstAnswers())
                         .thenCompose(answered -> keys.prepare())
                         .thenCompose(prepared -> clients.openIfSlow())
+                        .thenCompose(opened -> probes.runBeforeLoad())
                         .exceptionally(this::handleFailedStart));
     }
 

@@ -31,7 +31,6 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -68,10 +67,11 @@ final class Strikes {
     private final boolean realTime;
     private final LoadTime load;
     private final ArmedTriggers triggers;
+    private final StrikeProber prober;
     private long startedNanos;
 
-    /// What strikes in the background wait for, so that they do not hit a silent cluster.
-    private Supplier<CompletableFuture<Void>> recovered = () -> completedFuture(null);
+    /// What strikes wait for, so that they hit neither a silent cluster nor a probe. Null until the load begins.
+    private @Nullable RecoveryWait recovery;
 
     /// The strikes whose triggers count from the first start.
     private final List<CompletableFuture<Long>> ofStart = new ArrayList<>();
@@ -103,7 +103,9 @@ final class Strikes {
             Recorder recorder,
             List<Strike> planned,
             ClusterKind kind,
-            CompletableFuture<Void> over) {
+            CompletableFuture<Void> over,
+            StrikeProber prober) {
+        this.prober = prober;
         this.simulated = kind == ClusterKind.SIM;
         this.realTime = kind.isRealTime();
         this.cluster = cluster;
@@ -153,7 +155,7 @@ final class Strikes {
     /// @param originNanos the time of the scheduler at which the load began
     CompletableFuture<Void> run(RecoveryWait recovery, long originNanos) {
         startedNanos = originNanos;
-        recovered = recovery::recovered;
+        this.recovery = recovery;
         List<Strike> foreground = new ArrayList<>();
         List<Strike> background = new ArrayList<>();
         List<Strike> relay = new ArrayList<>();
@@ -231,10 +233,27 @@ final class Strikes {
             return completedFuture(null);
         }
         Strike strike = strikes.next();
-        return load.waitUntil(due(strike, originNanos, before))
-                .thenCompose(due -> recovered.get())
+        RecoveryWait wait = Objects.requireNonNull(recovery);
+        boolean followsRecovery = !realTime && before != null && strike.course() == null;
+        return (followsRecovery
+                        ? wait.awaitIfSlow(load)
+                        : CompletableFuture.<Void>completedFuture(null))
+                .thenCompose(answered -> awaitTurn(strike, due(strike, originNanos, before), wait))
                 .thenCompose(due -> load.isOver() ? completedFuture(0L) : makeWithRetries(strike))
                 .thenCompose(took -> oneByOne(strikes, originNanos, new Lifted(strike, took)));
+    }
+
+    /// Waits until a strike is due. In simulated time, one that has yet to choose its nodes comes later by the time that probes and
+    /// recoveries have taken. In real time, [Bursts] sees to that.
+    private CompletableFuture<Void> awaitTurn(Strike strike, long dueNanos, RecoveryWait wait) {
+        long lostNanos = wait.lostNanos();
+        boolean isShifted = !realTime && strike.course() == null;
+        return load.waitUntil(dueNanos + (isShifted ? lostNanos : 0))
+                .thenCompose(due -> wait.recovered())
+                .thenCompose(recovered ->
+                        isShifted && wait.lostNanos() > lostNanos && !load.isOver()
+                                ? awaitTurn(strike, dueNanos, wait)
+                                : completedFuture(null));
     }
 
     /// A short plan may have only one strike of a kind, and on a busy machine that one may find no leader, or its probe may time out.
@@ -244,6 +263,7 @@ final class Strikes {
         return make(strike)
                 .thenCompose(took -> {
                     finished.add(strike.id());
+                    prober.noteOver(strike);
                     if (!realTime || load.isOver() || !needsRetry(strike.fault().kind())) {
                         return completedFuture(took);
                     }
@@ -383,7 +403,10 @@ final class Strikes {
                         : leader(strike, scheduler.nanos() + LEADER_BOUND);
         return target.thenCompose(leader -> {
             RandomGenerator random = new SplittableRandom(strike.choice());
-            Optional<Course> course = strike.fault().aim(targets(strike), leader, random);
+            Optional<Course> course =
+                    strike.fault()
+                            .aim(targets(strike), leader, random)
+                            .map(drawn -> prober.aim(strike, drawn, leader));
             boolean lacksLeader = leader.isEmpty() && needsLeader(strike);
             String why =
                     lacksLeader ? "there is no leader" : "the cluster has too few nodes for it";
@@ -415,9 +438,21 @@ final class Strikes {
         if (course.touched().stream().anyMatch(node -> isSpared(node, strike))) {
             return skip(strike, "it would hit the container of the test drivers");
         }
+        made.add(strike.resolved(scheduler.nanos() - startedNanos, course));
+        StrikeProbe probe = prober.attachTo(strike, course);
+        CompletableFuture<Void> ready = probe.runBeforeStrike();
+        boolean waits = !ready.isDone();
+        return ready.thenCompose(due ->
+                        waits && load.isOver()
+                                ? skip(strike, LOAD_OVER)
+                                : injectSteps(strike, course, leader, probe))
+                .thenCompose(took -> probe.runAfterLift().thenApply(done -> took));
+    }
+
+    private CompletableFuture<Long> injectSteps(
+            Strike strike, Course course, @Nullable NodeId leader, StrikeProbe strikeProbe) {
         long began = scheduler.nanos();
         recorder.began(strike, course, leader);
-        made.add(strike.resolved(began - startedNanos, course));
         inForce.put(strike.id(), strike.fault().text());
         Set<Course.Step> left = new HashSet<>(course.steps());
         List<CompletableFuture<Long>> steps = new ArrayList<>();
@@ -435,7 +470,7 @@ final class Strikes {
                             : before.getOrDefault(step.injection(), completedFuture(0L));
             CompletableFuture<Long> done =
                     CompletableFuture.allOf(due, last)
-                            .thenCompose(now -> inject(strike, step, began, left));
+                            .thenCompose(now -> inject(strike, step, began, left, strikeProbe));
             before.put(step.injection(), done);
             steps.add(done);
         }
@@ -457,7 +492,11 @@ final class Strikes {
     }
 
     private CompletableFuture<Long> inject(
-            Strike strike, Course.Step step, long began, Set<Course.Step> left) {
+            Strike strike,
+            Course.Step step,
+            long began,
+            Set<Course.Step> left,
+            StrikeProbe strikeProbe) {
         if (step.from() > 0 && load.isOver()) {
             ended(strike, step, left);
             return completedFuture(0L);
@@ -471,6 +510,7 @@ final class Strikes {
                     meter.noteInForce();
                     recorder.struck(strike, injection);
                     firstInForce.complete(null);
+                    strikeProbe.beginDuringStrike();
                     if (cluster.countsHits(injection)) {
                         return load.waitUntil(began + part(strike, step.to()))
                                 .thenCompose(over -> cluster.probe(injection, true));
@@ -488,6 +528,7 @@ final class Strikes {
                     CompletableFuture<Void> relief = reliefs.get(strike.id());
                     return relief == null ? end : end.runAfterEither(relief, () -> {});
                 })
+                .thenCompose(over -> strikeProbe.runBeforeLift())
                 .exceptionally(failure -> {
                     LoggerFactory.getLogger(Strikes.class).warn("{} failed", strike, failure);
                     Throwable cause =

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// A load of timed arrivals and strikes, which lasts for the planned time. On real nodes it goes on while strikes are late, for example
 /// because a node needed seconds to restart, and then for the [Overtime], if too few of them have counted.
 final class TimedLoad implements Load {
-    /// The longest extension of the load for late strikes.
+    /// The longest extension of the load for late strikes. The time that they have waited for probes does not count.
     private static final long MAX_LATENESS_NANOS = 60_000_000_000L;
 
     private final RunSpec spec;
@@ -34,7 +34,13 @@ final class TimedLoad implements Load {
         LoadTime time = new LoadTime(cluster.scheduler(), timetable.stop().loadOver());
         this.overtime =
                 Overtime.isAllowedIn(scenario)
-                        ? new Overtime(scenario, cluster, recorder, traffic.recoveryWait(), time)
+                        ? new Overtime(
+                                scenario,
+                                cluster,
+                                recorder,
+                                traffic.recoveryWait(),
+                                timetable.prober(),
+                                time)
                         : null;
     }
 
@@ -79,7 +85,8 @@ final class TimedLoad implements Load {
         if (timetable.arePlannedFaultsOver()) {
             return !timetable.stop().loadOver().isDone() && !timetable.faultsLifted().isDone();
         }
-        if (timetable.exceededNanos() < MAX_LATENESS_NANOS && areStrikesLate()) {
+        long lateNanos = timetable.exceededNanos() - traffic.recoveryWait().delayedNanos();
+        if (lateNanos < MAX_LATENESS_NANOS && areStrikesLate()) {
             return true;
         }
         if (overtime == null || !overtime.isNeeded()) {
@@ -89,12 +96,12 @@ final class TimedLoad implements Load {
         return true;
     }
 
-    /// Whether a kind of fault has not taken effect yet, or slow recoveries have taken time from the load. That never happens in `sim`,
-    /// where the times of strikes are exact.
+    /// Whether a kind of fault has not taken effect yet, or slow recoveries have taken time from the load. In `sim`, where the
+    /// times of strikes are exact, only probes take time.
     private boolean areStrikesLate() {
-        return spec.cluster() != RunSpec.ClusterKind.SIM
-                && (timetable.isBehindPlan()
-                        || traffic.recoveryWait().needsMoreLoad(timetable.exceededNanos()));
+        return (spec.cluster() != RunSpec.ClusterKind.SIM && timetable.isBehindPlan())
+                || timetable.prober().awaitsHeldStrikes()
+                || traffic.recoveryWait().needsMoreLoad(timetable.exceededNanos());
     }
 
     @Override

@@ -29,6 +29,7 @@ final class Timetable {
     private final Traffic traffic;
     private final RunStop stop;
     private final Rounds rounds;
+    private final StrikeProber prober;
 
     /// Completes when no planned strike may begin any more. An upgrade or the [Overtime] keeps the load going after that.
     private final CompletableFuture<Void> plannedFaultsOver;
@@ -51,7 +52,9 @@ final class Timetable {
             Clients clients,
             Readiness readiness,
             Traffic traffic,
-            RunStop stop) {
+            RunStop stop,
+            StrikeProber prober) {
+        this.prober = prober;
         this.scenario = scenario;
         this.cluster = cluster;
         this.scheduler = cluster.scheduler();
@@ -70,11 +73,16 @@ final class Timetable {
                         scenario.plan().strikesBesideUpgrade(),
                         scenario.spec().cluster(),
                         plannedFaultsOver,
-                        cluster.isExact() ? scenario.laterRounds() : List.of());
+                        cluster.isExact() ? scenario.laterRounds() : List.of(),
+                        prober);
     }
 
     Traffic traffic() {
         return traffic;
+    }
+
+    StrikeProber prober() {
+        return prober;
     }
 
     RunStop stop() {

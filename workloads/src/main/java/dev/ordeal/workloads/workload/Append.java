@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
 import java.util.Optional;
@@ -39,5 +40,11 @@ public record Append() implements OwnWorkload {
     @Override
     public Operation change(String key, String fresh) {
         return Operation.append(key, fresh);
+    }
+
+    @Internal
+    @Override
+    public List<Mistake> mistakes(List<String> checks) {
+        return Mistakes.ofData(checks);
     }
 }

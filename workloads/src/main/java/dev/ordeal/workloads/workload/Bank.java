@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Claims;
 import java.util.LinkedHashMap;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// A workload of banks with several accounts. Clients transfer money between the accounts of a bank, and read all balances at
@@ -64,5 +66,26 @@ public record Bank() implements ReadEverywhere {
         String last = ACCOUNTS.getLast();
         boolean back = Math.floorMod(fresh.hashCode(), 2) == 0;
         return Operation.transfer(key, back ? first : last, back ? last : first, 1);
+    }
+
+    /// A lost transfer keeps the total, so only linearizability shows it.
+    @Internal
+    @Override
+    public List<Mistake> mistakes(List<String> checks) {
+        return checks.equals(checks())
+                ? Mistakes.ofData(checks, Mistake.OVERDRAFT)
+                : List.of(Mistake.OVERDRAFT);
+    }
+
+    @Internal
+    @Override
+    public List<ProbeStep> probe(String key, Supplier<String> fresh) {
+        String from = ACCOUNTS.getFirst();
+        String to = ACCOUNTS.getLast();
+        long tooMuch = OPENING_BALANCE * ACCOUNTS.size() + 1;
+        return List.of(
+                ProbeStep.mustSucceed(Operation.transfer(key, from, to, 1)),
+                ProbeStep.toEveryNode(() -> Operation.transfer(key, from, to, tooMuch)),
+                ProbeStep.toEveryNode(() -> Operation.read(key)));
     }
 }

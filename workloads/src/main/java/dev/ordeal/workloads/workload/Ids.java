@@ -1,8 +1,12 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// A workload of generators of unique ids. Clients request ids. A generator must never return the same id twice.
 public record Ids() implements OwnWorkload {
@@ -25,5 +29,20 @@ public record Ids() implements OwnWorkload {
     @Override
     public Operation change(String key, String fresh) {
         return Operation.generate(key);
+    }
+
+    @Internal
+    @Override
+    public List<Mistake> mistakes(List<String> checks) {
+        return Stream.concat(Mistake.OF_WRITES.stream(), Stream.of(Mistake.ID_GIVEN_TWICE))
+                .toList();
+    }
+
+    @Internal
+    @Override
+    public List<ProbeStep> probe(String key, Supplier<String> fresh) {
+        return List.of(
+                ProbeStep.mustSucceed(Operation.generate(key)),
+                ProbeStep.toEveryNode(() -> Operation.generate(key)));
     }
 }

@@ -1,11 +1,13 @@
 package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Claims;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// A workload of a key-value store with all its operations. Values are texts, numbers and lists. Keys are often deleted, so an
@@ -77,5 +79,17 @@ public record KeyValue() implements OwnWorkload {
     @Override
     public Operation change(String key, String fresh) {
         return Operation.write(key, fresh);
+    }
+
+    @Internal
+    @Override
+    public List<Mistake> mistakes(List<String> checks) {
+        return new Register().mistakes(checks);
+    }
+
+    @Internal
+    @Override
+    public List<ProbeStep> probe(String key, Supplier<String> fresh) {
+        return new Register().probe(key, fresh);
     }
 }

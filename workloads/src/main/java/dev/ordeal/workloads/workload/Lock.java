@@ -1,10 +1,14 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// A workload of locks. A client acquires a lock, holds it briefly, and releases it. Some clients hold it longer than most leases
 /// last, like a process in a long garbage collection. If a lock depends only on its lease, two clients then hold it at the same
@@ -40,14 +44,33 @@ public record Lock() implements OwnWorkload {
         if (!done.f().equals(Operation.ACQUIRE)) {
             return Optional.empty();
         }
-        boolean isLong = Math.floorMod(done.text().hashCode(), LONG_HOLD_EVERY) == 0;
         Operation release = Operation.release(done.requiredKey(), done.text());
-        return Optional.of(new FollowUp(release, isLong ? LONG_HOLD : SHORT_HOLD));
+        return Optional.of(new FollowUp(release, holdsLong(done.text()) ? LONG_HOLD : SHORT_HOLD));
+    }
+
+    private static boolean holdsLong(String owner) {
+        return Math.floorMod(owner.hashCode(), LONG_HOLD_EVERY) == 0;
     }
 
     /// Acquires a lock. Each operation has its own owner.
     @Override
     public Operation change(String key, String fresh) {
         return Operation.acquire(key, fresh);
+    }
+
+    @Internal
+    @Override
+    public List<Mistake> mistakes(List<String> checks) {
+        return List.of(Mistake.LOCK_GRANTED_TWICE);
+    }
+
+    /// Asks for a lock that its owner holds for a long time.
+    @Internal
+    @Override
+    public List<ProbeStep> probe(String key, Supplier<String> fresh) {
+        String owner = Stream.generate(fresh).filter(Lock::holdsLong).findFirst().orElseThrow();
+        return List.of(
+                ProbeStep.mustSucceed(Operation.acquire(key, owner)),
+                ProbeStep.toEveryNode(() -> change(key, fresh.get())));
     }
 }

@@ -1,12 +1,14 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// A workload of ours, which says in one place what it is.
-interface OwnWorkload extends Workload {
+interface OwnWorkload extends Workload, Mistakes.Named {
     /// What a workload is, and what its load consists of.
     ///
     /// @param changes how many percent of the load are [changes][#change] and not reads: usually, with more reads, and with more
@@ -22,6 +24,16 @@ interface OwnWorkload extends Workload {
     /// Empty if a long history on one key neither weakens the check nor lengthens the answers.
     default Optional<KeyLifetime> keyLifetime() {
         return Optional.empty();
+    }
+
+    /// Overwrites a key, and reads it at every node.
+    @Internal
+    @Override
+    default List<ProbeStep> probe(String key, Supplier<String> fresh) {
+        return List.of(
+                ProbeStep.mustSucceed(change(key, fresh.get())),
+                ProbeStep.mustSucceed(change(key, fresh.get())),
+                ProbeStep.toEveryNode(() -> read(key).orElseThrow()));
     }
 
     @Override

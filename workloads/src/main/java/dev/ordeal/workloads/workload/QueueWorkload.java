@@ -2,12 +2,15 @@ package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Claims;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// A workload of queues. Clients enqueue unique elements, and dequeue. At the end the queues are emptied through every node,
 /// which reveals lost elements: they were acknowledged, but no client received them.
@@ -51,5 +54,25 @@ public record QueueWorkload() implements ReadEverywhere {
     @Override
     public Operation change(String key, String fresh) {
         return Operation.enqueue(key, fresh);
+    }
+
+    @Internal
+    @Override
+    public List<Mistake> mistakes(List<String> checks) {
+        return checks.contains("queue at-least-once")
+                ? Mistake.OF_WRITES
+                : Stream.concat(
+                                Mistake.OF_WRITES.stream(),
+                                Stream.of(Mistake.ELEMENT_DELIVERED_TWICE))
+                        .toList();
+    }
+
+    @Internal
+    @Override
+    public List<ProbeStep> probe(String key, Supplier<String> fresh) {
+        return List.of(
+                ProbeStep.mustSucceed(change(key, fresh.get())),
+                ProbeStep.mustSucceed(Operation.dequeue(key)),
+                ProbeStep.toEveryNode(() -> Operation.dequeue(key)));
     }
 }

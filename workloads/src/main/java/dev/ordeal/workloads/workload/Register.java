@@ -1,10 +1,12 @@
 package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Claims;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// A workload of independent registers. Clients read, write and compare-and-set. About half of all operations are reads,
@@ -60,10 +62,10 @@ public record Register() implements OwnWorkload {
                 : new Operation(Operation.CAS, key, fresh);
     }
 
-    /// Sets the expected value of a compare-and-set to the last value that a client saw. Otherwise most would fail.
+    /// Sets the expected value of a compare-and-set to the last value that a client saw. Otherwise most would fail. That of a probe has its own.
     @Override
     public Operation begin(Operation planned, LastSeen seen) {
-        return planned.f().equals(Operation.CAS)
+        return planned.f().equals(Operation.CAS) && planned.argument() instanceof String
                 ? Operation.cas(
                         planned.requiredKey(), seen.of(planned.requiredKey()), planned.text())
                 : planned;
@@ -72,5 +74,32 @@ public record Register() implements OwnWorkload {
     @Override
     public Operation change(String key, String fresh) {
         return Operation.write(key, fresh);
+    }
+
+    @Internal
+    @Override
+    public List<Mistake> mistakes(List<String> checks) {
+        return Mistakes.ofData(checks, Mistake.CAS_IGNORES_VALUE, Mistake.CAS_IGNORES_ABSENT);
+    }
+
+    /// Sends each form of compare-and-set with a true and with a false condition.
+    @Internal
+    @Override
+    public List<ProbeStep> probe(String key, Supplier<String> fresh) {
+        String overwritten = fresh.get();
+        String current = fresh.get();
+        return List.of(
+                ProbeStep.once(Operation.cas(key, fresh.get(), fresh.get())),
+                ProbeStep.once(Operation.cas(key, null, fresh.get())),
+                ProbeStep.mustSucceed(Operation.write(key, overwritten)),
+                // A client that compares versions learns here the one that it sends below.
+                ProbeStep.toEveryNode(() -> Operation.read(key)),
+                ProbeStep.mustSucceed(Operation.write(key, current)),
+                ProbeStep.toEveryNode(() -> Operation.read(key)),
+                ProbeStep.toEveryNode(() -> Operation.cas(key, overwritten, fresh.get())),
+                ProbeStep.toEveryNode(() -> Operation.cas(key, null, fresh.get())),
+                ProbeStep.once(Operation.read(key)),
+                ProbeStep.once(Operation.cas(key, current, fresh.get())),
+                ProbeStep.once(Operation.read(key)));
     }
 }

@@ -1,9 +1,11 @@
 package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// A workload of sets. Clients add unique elements, and read whole sets. At the end every set is read from every node, because an
 /// element may be missing on only one of them.
@@ -27,5 +29,17 @@ public record SetWorkload() implements ReadEverywhere {
     @Override
     public Operation change(String key, String fresh) {
         return Operation.add(key, fresh);
+    }
+
+    @Internal
+    @Override
+    public List<Mistake> mistakes(List<String> checks) {
+        return Mistake.OF_WRITES;
+    }
+
+    @Internal
+    @Override
+    public List<ProbeStep> probe(String key, Supplier<String> fresh) {
+        return List.of();
     }
 }

@@ -1,10 +1,12 @@
 package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// A workload in rounds. In each round several clients declare a list of names, as successive leaders of a group would, and all
@@ -56,5 +58,22 @@ public record Sus() implements OwnWorkload {
             names.add("Mallory " + more + " " + fresh);
         }
         return names;
+    }
+
+    @Internal
+    @Override
+    public List<Mistake> mistakes(List<String> checks) {
+        return Mistakes.ofData(checks, Mistake.SECOND_DECLARATION);
+    }
+
+    @Internal
+    @Override
+    public List<ProbeStep> probe(String key, Supplier<String> fresh) {
+        Operation first = change(key, fresh.get());
+        String round = first.requiredKey();
+        return List.of(
+                ProbeStep.mustSucceed(first),
+                ProbeStep.toEveryNode(() -> Operation.declare(round, names(fresh.get()))),
+                ProbeStep.toEveryNode(() -> Operation.read(round)));
     }
 }

@@ -1,10 +1,14 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.Operation.Step;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// A workload of transactions. Each has a few steps that read or change a key. The judge checks the isolation level that the
@@ -13,8 +17,12 @@ import java.util.random.RandomGenerator;
 /// Only a few keys are in use at a time, and each only for a while. So many transactions conflict, and lists stay short.
 ///
 /// @param writes the operation that changes a key
-record Transactions(String name, String description, String writes) implements Workload {
+record Transactions(String name, String description, String writes)
+        implements Workload, Mistakes.Named {
     private static final int MAX_STEPS = 4;
+
+    /// The probe sends so many pairs of updates, because the system may finish one update before it sees the other.
+    private static final int RACES = 5;
 
     /// The number of keys that are in use at a time.
     private static final int KEYS = 6;
@@ -84,5 +92,42 @@ record Transactions(String name, String description, String writes) implements W
     @Override
     public List<String> keys(Operation operation) {
         return operation.steps().stream().map(Step::key).distinct().toList();
+    }
+
+    @Internal
+    @Override
+    public List<Mistake> mistakes(List<String> checks) {
+        String level = checks.getFirst();
+        List<Mistake> mistakes = new ArrayList<>();
+        if (level.matches(".*(serializable|snapshot-isolation|repeatable-read) .*")) {
+            mistakes.addAll(List.of(Mistake.OWN_WRITE_UNSEEN, Mistake.LOST_UPDATE));
+        }
+        // At other levels, a read may be ordered before a write that was acknowledged earlier.
+        if (level.matches("(strict|strong)-(serializable|snapshot-isolation) .*")) {
+            mistakes.addAll(Mistake.OF_READS);
+            mistakes.addAll(Mistake.OF_WRITES);
+        }
+        return mistakes;
+    }
+
+    @Internal
+    @Override
+    public List<ProbeStep> probe(String key, Supplier<String> fresh) {
+        Step read = new Step(Step.READ, key, null);
+        Supplier<Operation> update =
+                () -> Operation.txn(List.of(read, new Step(writes, key, fresh.get())));
+        List<ProbeStep> steps =
+                new ArrayList<>(
+                        List.of(
+                                ProbeStep.mustSucceed(
+                                        Operation.txn(
+                                                List.of(new Step(writes, key, fresh.get()), read))),
+                                ProbeStep.mustSucceed(update.get()),
+                                ProbeStep.toEveryNode(() -> read(key).orElseThrow())));
+        steps.addAll(
+                Collections.nCopies(
+                        RACES, new ProbeStep(ProbeStep.Delivery.TWICE_AT_ONCE, update)));
+        steps.add(ProbeStep.once(read(key).orElseThrow()));
+        return steps;
     }
 }

@@ -1,9 +1,11 @@
 package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// A workload of watched keys. Clients write keys and watch them. A watch must deliver every write once, in order.
 public record Watch() implements ReadEverywhere {
@@ -31,5 +33,17 @@ public record Watch() implements ReadEverywhere {
     @Override
     public Operation change(String key, String fresh) {
         return Operation.write(key, fresh);
+    }
+
+    @Internal
+    @Override
+    public List<Mistake> mistakes(List<String> checks) {
+        return Mistake.OF_WRITES;
+    }
+
+    @Internal
+    @Override
+    public List<ProbeStep> probe(String key, Supplier<String> fresh) {
+        return List.of();
     }
 }

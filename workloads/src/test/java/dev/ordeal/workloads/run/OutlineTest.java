@@ -40,6 +40,6 @@ final class OutlineTest {
         time.runUntil(runner.run());
 
         assertThat(runner.extendedPlan().isPresent()).isEqualTo(strikesAreDuds);
-        assertThat(Reach.of(log.history()).orElseThrow().gaps()).isEmpty();
+        assertThat(Reach.of(log.history()).orElseThrow().findGapsOfLoad()).isEmpty();
     }
 }

@@ -8,12 +8,12 @@ import dev.ordeal.checker.FaultCounts;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.Sufficiency;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
-import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.checker.reach.StrikeRecord;
 import dev.ordeal.nemesis.NodeId;
@@ -124,7 +124,11 @@ final class SabotageTest {
                                 which.and(request -> !request.isAfterLoad()), answer, nanos));
     }
 
-    private record Run(Judgement judgement, History history, Scenario stored) {
+    private record Run(Judgement judgement, RunRecord record, Scenario stored) {
+        History history() {
+            return record.history();
+        }
+
         Verdict verdict() {
             return judgement.verdict();
         }
@@ -158,7 +162,7 @@ final class SabotageTest {
                 attempt++) {
             Optional<Extension> extension =
                     Extension.closing(
-                            Reach.of(run.history).orElseThrow().gaps(), run.stored, attempt);
+                            Sufficiency.of(run.record).orElseThrow().gaps(), run.stored, attempt);
             if (extension.isEmpty()) {
                 break;
             }
@@ -182,12 +186,10 @@ final class SabotageTest {
                         10,
                         0,
                         plan.spec().cluster().healing().toNanos());
+        RunRecord record = new RunRecord(history, List.of(), plan.checks(), expected);
         return new Run(
-                new Judge()
-                        .judge(
-                                new RunRecord(history, List.of(), plan.checks(), expected),
-                                Bounds.defaults()),
-                history,
+                new Judge().judge(record, Bounds.defaults()),
+                record,
                 runner.extendedPlan().orElse(plan));
     }
 
@@ -228,7 +230,12 @@ final class SabotageTest {
                                     .andThen(second.spoil)
                                     .andThen(store -> store.hasBug = true));
             if (run.judgement.violated().isEmpty()) {
-                assertUndecided(run, first.reason + "|" + second.reason + "|no node served");
+                assertUndecided(
+                        run,
+                        first.reason
+                                + "|"
+                                + second.reason
+                                + "|no node served|of the load succeeded");
             }
         }
     }
@@ -355,14 +362,14 @@ final class SabotageTest {
         assertThat(run.stored.strikes()).hasSize(plan.strikes().size() + 2);
         Scenario stored = PlanJson.read(PlanJson.write(run.stored));
         Run replay = runOnce(stored, Sabotage.FAULTS_DO_NOTHING.spoil);
-        assertThat(FaultCounts.of(replay.history).planned()).isEqualTo(stored.strikes().size());
+        assertThat(FaultCounts.of(replay.history()).planned()).isEqualTo(stored.strikes().size());
         assertUndecided(replay, "pause:one was requested");
     }
 
     @Test
     void aStrikeRecordsItsRoleItsSizeAndWhoAnswered() {
         Reach.JudgedStrike judged =
-                Reach.of(run("clock:leader-freeze", 1, store -> {}).history)
+                Reach.of(run("clock:leader-freeze", 1, store -> {}).history())
                         .orElseThrow()
                         .strikes()
                         .getFirst();
@@ -376,16 +383,24 @@ final class SabotageTest {
         assertThat(judged.answeredAfter()).containsExactly("n1", "n2", "n3");
     }
 
-    @Test
-    void aPlanOfVersionEightKeepsItsRulesAndItsEvents() {
+    /// A stored plan keeps its operations and faults, but not the rule of its release.
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.MATCH_ANY,
+            names = {".*NODE_HANGS?", ".*S_HANGS?", "MOST.*", "WRONG_PORT", "FAULTS_DO_NOTHING"})
+    void aPlanOfVersionEightIsJudgedByTodaysRule(Sabotage sabotage) {
         Scenario plan = plan("register", "partition", 2);
         String text = PlanJson.write(plan.withStrikes(plan.strikes()));
-        Run run =
-                runOnce(
-                        PlanJson.read(text.replace("\"version\": 10", "\"version\": 8")),
-                        Sabotage.LINKS_ARE_BYPASSED.spoil);
+        Scenario old = PlanJson.read(text.replace("\"version\": 10", "\"version\": 8"));
 
-        assertValid(run);
-        assertThat(run.history.nemesis(NemesisEvent.Foreign.class)).isEmpty();
+        assertValid(runOnce(old, store -> {}));
+        assertUndecided(runOnce(old, sabotage.spoil), sabotage.reason + "|never took effect");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theLastLineOfAnUndecidedRunHasAtMost200Characters(Sabotage sabotage) {
+        assertThat("UNDECIDED: " + run(FAULTS, 2, sabotage.spoil).verdict().sentence())
+                .hasSizeLessThanOrEqualTo(200);
     }
 }

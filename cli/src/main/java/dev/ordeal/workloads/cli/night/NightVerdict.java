@@ -6,6 +6,7 @@ import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Night.State;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.workloads.cli.night.Campaign.Kind;
+import dev.ordeal.workloads.cli.results.OpportunityTotals;
 import dev.ordeal.workloads.search.Tally;
 import dev.ordeal.workloads.search.Tally.Conclusion;
 import dev.ordeal.workloads.session.ExitCode;
@@ -41,8 +42,11 @@ record NightVerdict(Progress progress, List<Seen> seen, Suite suite, boolean has
             if (lacksFaults(campaign)) {
                 warnings.add(
                         campaign.name()
-                                + ": faults without a strike that counts: "
-                                + String.join(", ", campaign.neverStruck()));
+                                + ": "
+                                + (campaign.neverStruck().isEmpty()
+                                        ? OpportunityTotals.describe(campaign.neverTested())
+                                        : "faults without a strike that counts: "
+                                                + String.join(", ", campaign.neverStruck())));
             }
         }
         suite.campaigns().stream()
@@ -86,7 +90,8 @@ record NightVerdict(Progress progress, List<Seen> seen, Suite suite, boolean has
 
     /// The faults of a simulation are drawn, so nobody asked for them.
     private static boolean lacksFaults(Campaign campaign) {
-        return campaign.kind().equals(Kind.RUN.key()) && !campaign.neverStruck().isEmpty();
+        return campaign.kind().equals(Kind.RUN.key())
+                && !(campaign.neverStruck().isEmpty() && campaign.neverTested().isEmpty());
     }
 
     /// A doubt got its warning when it arose.

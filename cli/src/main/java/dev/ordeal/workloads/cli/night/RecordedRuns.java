@@ -5,6 +5,7 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.InvalidSystemException;
+import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.report.RunSummary;
@@ -398,6 +399,8 @@ final class RecordedRuns {
             turn.count(Coverage.UNKNOWN, measured.unknown());
             measured.events().forEach(turn::count);
             FaultTotals.of(summary).forEach(turn::countEffective);
+            measured.opportunities()
+                    .forEach((id, count) -> turn.count(Night.Campaign.OPPORTUNITIES + id, count));
         }
         triage.report(turn, judged.plan, judgement, judged.run, judged.command);
         violations.noteArguments(turn.campaign(), seed, combination(seed));

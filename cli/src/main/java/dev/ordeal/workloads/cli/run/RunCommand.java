@@ -31,6 +31,7 @@ import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.LoadVariant;
+import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunFootprint;
 import dev.ordeal.workloads.plan.RunPlan;
@@ -401,7 +402,9 @@ public final class RunCommand extends OrdealCommand {
         if (!fixedKeys) {
             scenario = scenario.retiringKeysIfLong();
         }
-        scenario = Goals.requesting(faults, scenario);
+        scenario =
+                new ProbePlanner(Goals.requesting(faults, scenario))
+                        .addProbes(faultPace, fixedKeys);
         return disk.applyTo(scenario.withDisk(DiskKind.drawn(spec.seed())));
     }
 

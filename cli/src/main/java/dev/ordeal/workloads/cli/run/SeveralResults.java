@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.results.report.RunSummary.Measured;
 import dev.ordeal.results.site.Run;
 import dev.ordeal.workloads.cli.results.FaultTotals;
+import dev.ordeal.workloads.cli.results.OpportunityTotals;
 import dev.ordeal.workloads.cli.results.RunTable;
 import dev.ordeal.workloads.search.Tally;
 import dev.ordeal.workloads.search.Tally.Conclusion;
@@ -16,6 +17,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -99,6 +101,16 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
         return 2 * answered.size() > runs.size() ? answered : runs;
     }
 
+    /// Names the faults without a strike that counts or, if there are none, the mistakes without an opportunity.
+    private static String describeMissingFaults(List<Run> runs) {
+        String faults = FaultTotals.of(runs).missing();
+        List<Measured> figures =
+                runs.stream().map(run -> run.summary().figures()).filter(Objects::nonNull).toList();
+        return faults.isEmpty()
+                ? OpportunityTotals.describe(OpportunityTotals.findUntested(figures))
+                : faults;
+    }
+
     /// @param isWhole whether each kind of fault must have taken effect in these runs
     private static ExitCode print(List<SeveralResults> parts, boolean isWhole, PrintWriter out) {
         List<Run> runs = parts.stream().flatMap(part -> part.runs.stream()).toList();
@@ -135,7 +147,7 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
         }
         String missing =
                 Stream.concat(
-                                Stream.of(FaultTotals.of(tested).missing())
+                                Stream.of(describeMissingFaults(tested))
                                         .filter(faults -> !faults.isEmpty()),
                                 neverHappened(runs).stream()
                                         .filter(what -> what.startsWith(LogInvariant.EXPECTATION))

@@ -44,6 +44,7 @@ final class KeyIndexTest {
                     entry("claims", "running.md#workloads"),
                     entry("database", "checks-without-code.md#the-database"),
                     entry("docker", "nodes.md#services"),
+                    entry("failover", "valid.md#systems-without-a-failover"),
                     entry("faults", "your-faults.md your-faults.md#steps"),
                     entry("http", "http-apis.md#common-settings"),
                     entry("bootstrap", "nodes.md#bootstrap-and-join"),

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 /// @param profile null unless the try was a [Survey]
 /// @param episodes null in the journals of earlier releases
 /// @param serial null unless the try had serial episodes
-/// @param counted the texts of the faults of which a strike counted; null in earlier releases
+/// @param counted the texts of the faults of which a strike counted, and the ids of the mistakes that had an opportunity; null in earlier releases
 /// @param writes the decoded ones, if the search has the serial check
 public record Measurements(
         long activeNanos,
@@ -173,19 +173,25 @@ public record Measurements(
 
     /// The search aims the faults of an application at services. Such a strike also counts for the fault without an aim.
     private static List<String> counted(Scenario plan, Outcome outcome, Reach reach) {
-        return Stream.concat(plan.strikes().stream(), outcome.strikes().stream())
-                .map(Strike::fault)
-                .distinct()
-                .filter(fault ->
-                        reach.count(Goals.requested(fault.text(), List.of(fault)).orElseThrow())
-                                > 0)
-                .flatMap(fault ->
-                        fault instanceof AtService aimed
-                                ? Stream.of(fault, aimed.fault())
-                                : Stream.of(fault))
-                .map(Fault::text)
-                .distinct()
-                .toList();
+        Stream<String> mistakes =
+                outcome.judgement().mistakes().stream()
+                        .filter(tested -> tested.opportunities() > 0)
+                        .map(tested -> tested.mistake().id());
+        Stream<String> faults =
+                Stream.concat(plan.strikes().stream(), outcome.strikes().stream())
+                        .map(Strike::fault)
+                        .distinct()
+                        .filter(fault ->
+                                reach.count(
+                                                Goals.requested(fault.text(), List.of(fault))
+                                                        .orElseThrow())
+                                        > 0)
+                        .flatMap(fault ->
+                                fault instanceof AtService aimed
+                                        ? Stream.of(fault, aimed.fault())
+                                        : Stream.of(fault))
+                        .map(Fault::text);
+        return Stream.concat(faults, mistakes).distinct().toList();
     }
 
     private static List<Step> beforeFaults(List<Step> steps, History history) {

@@ -1,8 +1,11 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.checker.reach.Mistake;
+import dev.ordeal.checker.reach.Premise;
 import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.workloads.plan.Patience;
+import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.PlanSource;
@@ -45,8 +48,8 @@ final class GuidedPlans implements PlanSource {
     /// What the planner learns when this generation is over.
     private final List<Runnable> pending = new ArrayList<>();
 
-    /// The texts of the faults of which a strike has counted.
-    private final Set<String> countedFaults = new HashSet<>();
+    /// The texts of the faults of which a strike has counted, and the ids of the mistakes that have had an opportunity.
+    private final Set<String> countedNames = new HashSet<>();
 
     /// Whether some valid try is from a release that did not measure that.
     private boolean hasUncountedTries;
@@ -209,8 +212,20 @@ final class GuidedPlans implements PlanSource {
         }
     }
 
+    /// The mistakes that the tries can test, and whether one of them has had an opportunity for each.
+    Map<Mistake, Boolean> testedMistakes() {
+        ProbePlanner first = new ProbePlanner(plan(0));
+        return first.mistakes().stream()
+                .filter(mistake ->
+                        first.hasReplicas() || !mistake.premises().contains(Premise.HAS_REPLICAS))
+                .collect(
+                        Collectors.toMap(
+                                mistake -> mistake,
+                                mistake -> countedNames.contains(mistake.id())));
+    }
+
     boolean hasCounted(Fault fault) {
-        return countedFaults.contains(fault.text())
+        return countedNames.contains(fault.text())
                 || (hasUncountedTries
                         && behaviours().contains(Feature.ofFault(fault.kind(), fault.variant())));
     }
@@ -220,7 +235,7 @@ final class GuidedPlans implements PlanSource {
         if (counted == null) {
             hasUncountedTries |= seen.result() == ExitCode.VALID;
         } else if (seen.result() != ExitCode.UNDECIDED) {
-            countedFaults.addAll(counted);
+            countedNames.addAll(counted);
         }
         ApplicationPlanner application = planner.application;
         bounds.add(seen, application == null ? List.of() : application.count(index, seen));

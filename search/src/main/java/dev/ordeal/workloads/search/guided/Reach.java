@@ -67,6 +67,12 @@ public record Reach(
         if (space.base().needs(Control.LEADER) && space.base().nodes() > 1) {
             milestones.put(Feature.NEW_LEADER.subject(), seen.contains(Feature.NEW_LEADER));
         }
+        if (space.base().workload().own().isEmpty() && search.tries() > 0) {
+            search.testedMistakes()
+                    .forEach((mistake, isTested) ->
+                            milestones.put(
+                                    "an opportunity to show that " + mistake.words(), isTested));
+        }
         milestones.put("a node called fsync", events.containsKey("fsync"));
         return new Reach(
                 search.planner.nodeCounts(),

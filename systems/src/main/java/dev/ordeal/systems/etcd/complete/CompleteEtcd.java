@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.DataFiles;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
@@ -185,5 +186,10 @@ public final class CompleteEtcd extends Etcd
         } catch (IOException e) {
             throw new UncheckedIOException("the directory of etcd's image cannot be made", e);
         }
+    }
+
+    @Override
+    public Failover failover() {
+        return Failover.AUTOMATIC;
     }
 }

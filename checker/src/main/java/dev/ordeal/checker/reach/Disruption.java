@@ -1,0 +1,76 @@
+package dev.ordeal.checker.reach;
+
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.history.NemesisEvent.Direction;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/// An injection that can make an opportunity for a [Mistake]: it isolates a minority of the nodes, or crashes all of them. The runner
+/// and the judge classify injections with the same function.
+///
+/// @param victims the isolated or crashed nodes
+@Internal
+public record Disruption(Kind kind, List<String> victims) {
+    public enum Kind {
+        /// A minority is cut off from all other nodes, in both directions.
+        CUT,
+
+        /// A minority is paused.
+        PAUSE,
+
+        KILL_ALL,
+        POWER_ALL;
+
+        public boolean isolates() {
+            return this == CUT || this == PAUSE;
+        }
+    }
+
+    public Disruption {
+        victims = List.copyOf(victims);
+    }
+
+    /// Classifies the only injection of a strike; empty if it is of another sort.
+    ///
+    /// @param hit the nodes that it hits by name
+    /// @param cut the links that it cuts
+    /// @param nodes all nodes of the cluster
+    public static Optional<Disruption> of(
+            String faultKind, List<String> hit, Collection<Direction> cut, List<String> nodes) {
+        if (!cut.isEmpty()) {
+            return nodes.stream()
+                    .map(node -> findSide(node, cut, nodes))
+                    .filter(side -> isMinority(side, nodes) && isOnlyCut(side, cut, nodes))
+                    .findFirst()
+                    .map(side -> new Disruption(Kind.CUT, side));
+        }
+        boolean hitsAll = !nodes.isEmpty() && hit.containsAll(nodes);
+        Kind kind =
+                switch (faultKind) {
+                    case "pause" -> isMinority(hit, nodes) ? Kind.PAUSE : null;
+                    case "kill" -> hitsAll ? Kind.KILL_ALL : null;
+                    case "power" -> hitsAll ? Kind.POWER_ALL : null;
+                    default -> null;
+                };
+        return Optional.ofNullable(kind).map(found -> new Disruption(found, hit));
+    }
+
+    /// The node itself, and those to which it can still send.
+    private static List<String> findSide(
+            String node, Collection<Direction> cut, List<String> nodes) {
+        return nodes.stream().filter(peer -> !cut.contains(new Direction(node, peer))).toList();
+    }
+
+    private static boolean isMinority(List<String> side, List<String> nodes) {
+        return !side.isEmpty() && 2 * side.size() < nodes.size();
+    }
+
+    /// Whether exactly the links between this side and the other nodes are cut.
+    private static boolean isOnlyCut(
+            List<String> side, Collection<Direction> cut, List<String> nodes) {
+        return cut.size() == 2 * side.size() * (nodes.size() - side.size())
+                && cut.stream()
+                        .allMatch(link -> side.contains(link.from()) != side.contains(link.to()));
+    }
+}

@@ -1,0 +1,150 @@
+package dev.ordeal.checker.reach;
+
+import static dev.ordeal.checker.reach.Premise.CAN_SPARE_NODE;
+import static dev.ordeal.checker.reach.Premise.CLIENTS_STAY;
+import static dev.ordeal.checker.reach.Premise.CUTS_ALL_POWER;
+import static dev.ordeal.checker.reach.Premise.CUTS_FOLLOWER;
+import static dev.ordeal.checker.reach.Premise.CUTS_LINKS;
+import static dev.ordeal.checker.reach.Premise.FAILS_OVER;
+import static dev.ordeal.checker.reach.Premise.HAS_FRESH_KEYS;
+import static dev.ordeal.checker.reach.Premise.HAS_REPLICAS;
+import static dev.ordeal.checker.reach.Premise.ISOLATES;
+import static dev.ordeal.checker.reach.Premise.ISOLATES_FOLLOWER;
+import static dev.ordeal.checker.reach.Premise.KILLS_ALL;
+import static dev.ordeal.checker.reach.Premise.KNOWS_LEADER;
+import static dev.ordeal.checker.reach.Premise.MAJORITY_WRITES;
+import static dev.ordeal.checker.reach.Premise.SETS_IF_ABSENT;
+
+import dev.ordeal.checker.api.Internal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A mistake that the checks of a built-in workload exist to catch. A system that makes it whenever it can is never valid, unless the
+/// verdict says that the run could not test it.
+///
+/// Each comment describes an *opportunity*: a place in the record at which such a system would have given itself away.
+/// [Opportunities] counts them. Records store the names of the constants.
+@Internal
+public enum Mistake {
+    /// A read was answered that began after an overwrite of its key was acknowledged.
+    STALE_READ("a read returns an overwritten value"),
+
+    /// A compare-and-set was answered whose expected value, or its version, had been overwritten.
+    CAS_IGNORES_VALUE("a compare-and-set ignores its expected value"),
+
+    /// A compare-and-set that expected no value was answered while its key had one.
+    CAS_IGNORES_ABSENT("a compare-and-set that expects no value replaces one", SETS_IF_ABSENT),
+
+    /// A declaration was answered after its round had been decided.
+    SECOND_DECLARATION("a round accepts a second declaration"),
+
+    /// A transfer of more money than the whole bank has was refused.
+    OVERDRAFT("a transfer overdraws its account"),
+
+    /// A lock was asked for, and not granted, while another client held it.
+    LOCK_GRANTED_TWICE("a lock is granted while it is held"),
+
+    /// A dequeue was answered that began after another one had returned an element.
+    ELEMENT_DELIVERED_TWICE("a dequeue leaves its element in the queue"),
+
+    /// An id was given after an earlier one of the same generator.
+    ID_GIVEN_TWICE("an id is given twice"),
+
+    /// A transaction that read a key after changing it was committed.
+    OWN_WRITE_UNSEEN("a transaction does not see its own write"),
+
+    /// Two transactions were open at the same time, each of which read the same key and then changed it.
+    LOST_UPDATE("two transactions update the same version of a key"),
+
+    /// A read was sent to an isolated follower after the others had acknowledged a change of its key, within the same strike. The
+    /// follower had had the time to miss its leader. At a paused node, the read was waiting when the node resumed. If the leader is
+    /// unknown, this happened at two nodes or more.
+    ISOLATED_READ(
+            "an isolated follower answers reads from its own state",
+            HAS_REPLICAS,
+            ISOLATES_FOLLOWER,
+            CAN_SPARE_NODE,
+            MAJORITY_WRITES,
+            CLIENTS_STAY),
+
+    /// The same at the node that led when the strike began.
+    DEPOSED_READ(
+            "a deposed leader answers reads from its own state",
+            HAS_REPLICAS,
+            ISOLATES,
+            KNOWS_LEADER,
+            CAN_SPARE_NODE,
+            FAILS_OVER,
+            CLIENTS_STAY),
+
+    /// A change was sent to a follower that was cut off, while the others went on to acknowledge changes. Its key was read afterwards,
+    /// before any overwrite.
+    ISOLATED_WRITE(
+            "an isolated follower acknowledges a write",
+            HAS_REPLICAS,
+            CUTS_FOLLOWER,
+            HAS_FRESH_KEYS,
+            CAN_SPARE_NODE,
+            MAJORITY_WRITES,
+            CLIENTS_STAY),
+
+    /// The same at the node that led when the strike began.
+    UNREPLICATED_WRITE(
+            "the leader acknowledges a write before it is replicated",
+            HAS_REPLICAS,
+            CUTS_LINKS,
+            KNOWS_LEADER,
+            HAS_FRESH_KEYS,
+            CAN_SPARE_NODE,
+            FAILS_OVER,
+            CLIENTS_STAY),
+
+    /// All nodes ended together right after a change was acknowledged. Its key was read afterwards, before any overwrite.
+    UNWRITTEN_WRITE("a write is acknowledged before it is written", KILLS_ALL, HAS_FRESH_KEYS),
+
+    /// The same with a power failure.
+    UNSYNCED_WRITE("a write is acknowledged before it is synced", CUTS_ALL_POWER, HAS_FRESH_KEYS);
+
+    /// The mistakes of a system whose reads must be linearizable.
+    public static final List<Mistake> OF_READS = List.of(STALE_READ, ISOLATED_READ, DEPOSED_READ);
+
+    /// The mistakes of a system that must lose no acknowledged change.
+    public static final List<Mistake> OF_WRITES =
+            List.of(ISOLATED_WRITE, UNREPLICATED_WRITE, UNWRITTEN_WRITE, UNSYNCED_WRITE);
+
+    private final String words;
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of makes an immutable list.
+    private final List<Premise> premises;
+
+    Mistake(String words, Premise... premises) {
+        this.words = words;
+        this.premises = List.of(premises);
+    }
+
+    /// The mistake as a sentence for the user.
+    public String words() {
+        return words;
+    }
+
+    /// A run must have an opportunity for this mistake if all of these hold, and its plan has probes.
+    public List<Premise> premises() {
+        return premises;
+    }
+
+    /// Whether an opportunity needs a strike. The others come from the probe before the load.
+    public boolean needsStrike() {
+        return this != STALE_READ && (OF_READS.contains(this) || OF_WRITES.contains(this));
+    }
+
+    /// Its name in records, such as `stale-read`.
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public static Optional<Mistake> withId(String id) {
+        return Stream.of(values()).filter(mistake -> mistake.id().equals(id)).findFirst();
+    }
+}

@@ -1,0 +1,252 @@
+package dev.ordeal.checker.reach;
+
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.RunPhase;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Counts the opportunities for each [Mistake] in a record. Every operation counts alike, whether it belongs to a probe or to the load.
+final class Opportunities {
+    private final History history;
+    private final Probing probing;
+    private final List<Outage> isolations;
+    private final boolean canSpareNode;
+    private final Map<Mistake, Long> counts = new EnumMap<>(Mistake.class);
+
+    /// The isolations of each node, by the time from which they were in force.
+    private final Map<String, NavigableMap<Long, Outage>> isolationsByNode = new HashMap<>();
+
+    /// The crashes of all nodes, by the time from which they were in force.
+    private final NavigableMap<Long, Outage> crashes = new TreeMap<>();
+
+    /// When each node first answered a read, and a write. Its silence counts as the right answer only after that.
+    private final Map<String, Long> firstAnswerNanos = new HashMap<>();
+
+    /// For each mistake, the isolated nodes at which it had opportunities.
+    private final Map<Mistake, Set<String>> isolatedNodes = new EnumMap<>(Mistake.class);
+
+    /// How long a follower must have been cut off to miss its leader: as long as the quickest failover took.
+    private final long leaderMissedNanos;
+
+    private boolean hasAnsweredSetIfAbsent;
+    private boolean hasBypassedNode;
+
+    /// @param outages those of the strikes that the system has felt
+    Opportunities(
+            History history, Probing probing, Calls calls, List<Outage> outages, int lostNodes) {
+        this.canSpareNode = 2 * (probing.nodes().size() - lostNodes - 1) > probing.nodes().size();
+        this.history = history;
+        this.probing = probing;
+        this.isolations =
+                outages.stream().filter(outage -> outage.disruption().kind().isolates()).toList();
+        this.leaderMissedNanos =
+                Math.max(
+                        OutageOpportunities.ANSWER_NANOS,
+                        isolations.stream()
+                                .filter(outage -> outage.hitsLeader() && outage.didOthersWrite())
+                                .mapToLong(
+                                        outage -> outage.othersWroteNanos() - outage.inForceNanos())
+                                .min()
+                                .orElse(0));
+        outages.forEach(this::index);
+        if (!isolations.isEmpty()) {
+            calls.where(Call::isAnswered)
+                    .by(Opportunities::nodeAndKind)
+                    .forEach((group, answers) ->
+                            firstAnswerNanos.put(group, answers.list().getFirst().toNanos()));
+        }
+        if (!probing.mistakes().isEmpty()) {
+            long firstTellingReadNanos =
+                    probing.readsMayLag() && !probing.mistakes().contains(Mistake.ID_GIVEN_TWICE)
+                            ? history.enteredNanos(RunPhase.FINAL)
+                            : Long.MIN_VALUE;
+            boolean isLoading = history.enteredNanos(RunPhase.HEAL) == Long.MAX_VALUE;
+            KeyCalls.forEach(
+                    history,
+                    calls.table(),
+                    key ->
+                            countOn(
+                                    key,
+                                    new OutageOpportunities(
+                                            key, firstTellingReadNanos, isLoading)));
+        }
+    }
+
+    private void index(Outage outage) {
+        if (!outage.disruption().kind().isolates()) {
+            crashes.put(outage.inForceNanos(), outage);
+            return;
+        }
+        for (String node : outage.disruption().victims()) {
+            isolationsByNode
+                    .computeIfAbsent(node, first -> new TreeMap<>())
+                    .put(outage.inForceNanos(), outage);
+        }
+    }
+
+    private static String nodeAndKind(Call call) {
+        return call.node() + " " + call.kind();
+    }
+
+    private void countOn(KeyCalls key, OutageOpportunities duringOutages) {
+        HealthyOpportunities healthy = new HealthyOpportunities(history, key);
+        probing.mistakes()
+                .forEach(mistake -> counts.merge(mistake, healthy.count(mistake), Long::sum));
+        hasAnsweredSetIfAbsent = hasAnsweredSetIfAbsent || healthy.hasAnsweredSetIfAbsent();
+        boolean hasOutages = !isolations.isEmpty() || !crashes.isEmpty();
+        for (int place = 0; hasOutages && place < key.size(); place++) {
+            countInIsolation(duringOutages, place);
+            countBeforeCrash(duringOutages, place);
+        }
+    }
+
+    private void countInIsolation(OutageOpportunities during, int place) {
+        Call call = during.key().call(place);
+        NavigableMap<Long, Outage> ofNode = isolationsByNode.get(call.node());
+        Map.Entry<Long, Outage> latest =
+                ofNode == null ? null : ofNode.floorEntry(call.fromNanos());
+        if (latest == null) {
+            return;
+        }
+        Outage outage = latest.getValue();
+        if (call.fromNanos() >= outage.endedNanos()
+                || firstAnswerNanos.getOrDefault(nodeAndKind(call), Long.MAX_VALUE)
+                        > outage.beganNanos()
+                || !during.wasLeftToNode(place, outage)) {
+            return;
+        }
+        boolean isRead = during.readsNewerChange(place, outage);
+        if (isBypassed(during.key(), place, outage)) {
+            // The record has the end of a fault a little late, so the answer may have come after
+            // it.
+            hasBypassedNode |=
+                    (isRead || during.key().changes(place))
+                            && call.toNanos() + OutageOpportunities.ANSWER_NANOS
+                                    < outage.endedNanos();
+            return;
+        }
+        if (!isRead && !during.isCheckedChangeAtCutNode(place, outage)) {
+            return;
+        }
+        if (call.node().equals(outage.leader())) {
+            add(isRead ? Mistake.DEPOSED_READ : Mistake.UNREPLICATED_WRITE, call.node());
+        } else if (outage.disruption().kind() == Disruption.Kind.PAUSE
+                || call.fromNanos() - outage.inForceNanos() >= leaderMissedNanos) {
+            add(isRead ? Mistake.ISOLATED_READ : Mistake.ISOLATED_WRITE, call.node());
+        }
+    }
+
+    /// Whether an operation has succeeded at a node that was cut off. Unless that is a violation, its client has asked another node.
+    /// Only where reads may lag can a node add to a collection on its own.
+    private boolean isBypassed(KeyCalls key, int place, Outage outage) {
+        return key.isOk(place)
+                && outage.disruption().kind() == Disruption.Kind.CUT
+                && key.call(place).toNanos() < outage.endedNanos()
+                && (!probing.readsMayLag() || key.mayOverwrite(place));
+    }
+
+    private void countBeforeCrash(OutageOpportunities during, int place) {
+        Map.Entry<Long, Outage> next = crashes.ceilingEntry(during.key().call(place).toNanos());
+        if (next != null && during.isCheckedChangeBeforeCrash(place, next.getValue())) {
+            counts.merge(Mistake.UNWRITTEN_WRITE, 1L, Long::sum);
+            if (next.getValue().disruption().kind() == Disruption.Kind.POWER_ALL) {
+                counts.merge(Mistake.UNSYNCED_WRITE, 1L, Long::sum);
+            }
+        }
+    }
+
+    private void add(Mistake mistake, String isolatedNode) {
+        counts.merge(mistake, 1L, Long::sum);
+        isolatedNodes.computeIfAbsent(mistake, first -> new HashSet<>()).add(isolatedNode);
+    }
+
+    /// If the leader is unknown, a single isolated node may have been the leader.
+    private long count(Mistake mistake) {
+        boolean mayLackFollower =
+                mistake.premises().contains(Premise.MAJORITY_WRITES)
+                        && !holds(Premise.KNOWS_LEADER)
+                        && isolatedNodes.getOrDefault(mistake, Set.of()).size() < 2;
+        return mayLackFollower ? 0 : counts.getOrDefault(mistake, 0L);
+    }
+
+    /// The count of each mistake of the goal, with the first of its premises that does not hold.
+    List<TestedMistake> toList() {
+        return probing.mistakes().stream()
+                .map(mistake ->
+                        new TestedMistake(
+                                mistake, count(mistake), findUnmetPremise(mistake).orElse(null)))
+                .toList();
+    }
+
+    private Optional<Premise> findUnmetPremise(Mistake mistake) {
+        Premise probe = mistake.needsStrike() ? Premise.PROBES_STRIKES : Premise.HAS_PROBES;
+        // What the record shows of a system means little unless a probe has tried it.
+        return Stream.concat(mistake.premises().stream(), Stream.of(probe))
+                .filter(premise -> !holds(premise))
+                .min(Comparator.comparing(premise -> !premise.isUsersChoice() && premise != probe));
+    }
+
+    private boolean holds(Premise premise) {
+        return switch (premise) {
+            case HAS_REPLICAS,
+                    ISOLATES,
+                    ISOLATES_FOLLOWER,
+                    CUTS_LINKS,
+                    CUTS_FOLLOWER,
+                    KILLS_ALL,
+                    CUTS_ALL_POWER,
+                    KNOWS_LEADER,
+                    HAS_PROBES,
+                    PROBES_STRIKES ->
+                    probing.premises().contains(premise);
+            case HAS_FRESH_KEYS ->
+                    probing.premises().contains(premise) && !FreshKeyEvents.hasFailed(history);
+            case FAILS_OVER ->
+                    probing.premises().contains(premise)
+                            && mayServeWithout(
+                                    isolations.stream().filter(Outage::hitsLeader).toList());
+            case MAJORITY_WRITES ->
+                    mayServeWithout(
+                            isolations.stream().filter(outage -> !outage.hitsLeader()).toList());
+            case CAN_SPARE_NODE -> canSpareNode;
+            case CLIENTS_STAY -> !hasBypassedNode;
+            case SETS_IF_ABSENT -> hasAnsweredSetIfAbsent;
+        };
+    }
+
+    /// Whether the system must be expected to serve during such isolations: it has declared that, has done so, or has not yet been
+    /// given the time for it by a run that could.
+    private boolean mayServeWithout(List<Outage> outages) {
+        return probing.elects()
+                || outages.stream().anyMatch(Outage::didOthersWrite)
+                || (probing.awaitsFailover()
+                        && outages.stream().noneMatch(Outage::outlastedFailover));
+    }
+
+    /// Says why a required mistake has had no opportunity.
+    Gap.NoOpportunity.Reason explainLack(Mistake mistake) {
+        if (!mistake.premises().contains(Premise.HAS_REPLICAS)) {
+            return Gap.NoOpportunity.Reason.PROBE_FAILED;
+        }
+        boolean needsLeader = mistake.premises().contains(Premise.FAILS_OVER);
+        boolean didOthersWrite =
+                isolations.stream()
+                        .anyMatch(outage ->
+                                outage.didOthersWrite() && (outage.hitsLeader() || !needsLeader));
+        if (!didOthersWrite && isolations.stream().anyMatch(Outage::outlastedFailover)) {
+            return Gap.NoOpportunity.Reason.NO_FAILOVER;
+        }
+        return probing.awaitsFailover()
+                ? Gap.NoOpportunity.Reason.PROBE_FAILED
+                : Gap.NoOpportunity.Reason.FAULTS_TOO_SHORT;
+    }
+}

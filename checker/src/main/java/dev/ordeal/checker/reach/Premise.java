@@ -1,0 +1,88 @@
+package dev.ordeal.checker.reach;
+
+import dev.ordeal.checker.api.Internal;
+
+/// Something without which a run cannot test a [Mistake]. The plan decides most of them, and the [Goal] lists those that hold. The
+/// record decides the others. Records store the names of the constants.
+@Internal
+public enum Premise {
+    HAS_REPLICAS("it needs three or more nodes that serve clients"),
+
+    /// A requested fault can cut off or pause a minority of the nodes.
+    ISOLATES("no requested fault isolates a node, as --faults partition or pause does"),
+
+    /// The same for a minority without the leader.
+    ISOLATES_FOLLOWER(
+            "no requested fault isolates a follower, as --faults partition or pause does"),
+
+    /// A requested fault can cut off a minority of the nodes in both directions.
+    CUTS_LINKS("no requested fault cuts a node off, as --faults partition does"),
+
+    /// The same for a minority without the leader.
+    CUTS_FOLLOWER("no requested fault cuts a follower off, as --faults partition does"),
+
+    KILLS_ALL("no requested fault kills all nodes together, as --faults kill does"),
+
+    CUTS_ALL_POWER("no requested fault cuts the power of all nodes, as --faults power does"),
+
+    KNOWS_LEADER("the system does not tell its leader"),
+
+    /// The system elects, or another node has served while the leader was isolated.
+    FAILS_OVER("no other node took over while the leader was isolated"),
+
+    /// The system elects, or the other nodes have acknowledged a change while one was isolated.
+    MAJORITY_WRITES("the other nodes acknowledged no write while one was isolated"),
+
+    /// No node is gone for good, or so few that the rest still have a majority without one more.
+    CAN_SPARE_NODE("too few nodes were left after others had been lost for good"),
+
+    /// No client has got its answer from another node while its own was cut off.
+    CLIENTS_STAY("the clients of an isolated node got their answers from other nodes"),
+
+    /// Probes may use keys that the load never overwrites.
+    HAS_FRESH_KEYS("the run has only the keys of its load, which overwrites them"),
+
+    /// A compare-and-set that expected no value was answered.
+    SETS_IF_ABSENT("no such compare-and-set was answered"),
+
+    /// The plan has the probe before the load, as a new one from `ordeal run` does.
+    HAS_PROBES("the plan has no probe for it"),
+
+    /// The plan has probes for its strikes, and is not shrunk.
+    PROBES_STRIKES("the plan has no probe for it");
+
+    private final String whyNot;
+
+    Premise(String whyNot) {
+        this.whyNot = whyNot;
+    }
+
+    /// Says why a mistake was not tested if this premise does not hold.
+    public String whyNot() {
+        return whyNot;
+    }
+
+    /// Whether the user decides it by the choice of nodes and faults, and so needs no reminder in the verdict.
+    boolean isUsersChoice() {
+        return switch (this) {
+            case HAS_REPLICAS,
+                    ISOLATES,
+                    ISOLATES_FOLLOWER,
+                    CUTS_LINKS,
+                    CUTS_FOLLOWER,
+                    KILLS_ALL,
+                    CUTS_ALL_POWER ->
+                    true;
+            case KNOWS_LEADER,
+                    FAILS_OVER,
+                    MAJORITY_WRITES,
+                    CAN_SPARE_NODE,
+                    CLIENTS_STAY,
+                    HAS_FRESH_KEYS,
+                    SETS_IF_ABSENT,
+                    HAS_PROBES,
+                    PROBES_STRIKES ->
+                    false;
+        };
+    }
+}

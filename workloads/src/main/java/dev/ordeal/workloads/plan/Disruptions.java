@@ -1,0 +1,68 @@
+package dev.ordeal.workloads.plan;
+
+import dev.ordeal.checker.history.NemesisEvent.Direction;
+import dev.ordeal.checker.reach.Disruption;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.fault.Course;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Injection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/// Tells which faults can cause a [Disruption] on these nodes, and aims them. It asks each fault for its injections, so it works for
+/// the faults of users too.
+public record Disruptions(List<NodeId> nodes) {
+    /// A fault that chooses among the nodes at random chooses a given one within so many draws for each node.
+    private static final int DRAWS_PER_NODE = 20;
+
+    /// Classifies a course of this fault; empty if it causes no disruption.
+    public Optional<Disruption> classify(Fault fault, Course course) {
+        Course.Step step = course.steps().getFirst();
+        if (course.steps().size() > 1 || !step.spansStrike()) {
+            return Optional.empty();
+        }
+        List<Direction> cut =
+                step.injection() instanceof Injection.Cut(var links)
+                        ? links.stream()
+                                .map(link -> new Direction(link.from().name(), link.to().name()))
+                                .toList()
+                        : List.of();
+        return Disruption.of(
+                fault.kind(),
+                step.injection().nodes().stream().map(NodeId::name).toList(),
+                cut,
+                nodes.stream().map(NodeId::name).toList());
+    }
+
+    /// Draws courses of a fault until one disrupts this node; empty if none does.
+    public Optional<Course> aimAt(NodeId victim, Fault fault, Optional<NodeId> leader, long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        for (int draw = 0; draw < DRAWS_PER_NODE * nodes.size(); draw++) {
+            Optional<Course> course = fault.aim(nodes, leader, random);
+            if (course.flatMap(drawn -> classify(fault, drawn))
+                    .filter(disruption -> disruption.victims().contains(victim.name()))
+                    .isPresent()) {
+                return course;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// The disruption that a fault can cause at the leader; empty if it cannot cause any.
+    Optional<Disruption.Kind> findKind(Fault fault) {
+        NodeId leader = nodes.getFirst();
+        return aimAt(leader, fault, Optional.of(leader), 0)
+                .flatMap(course -> classify(fault, course))
+                .map(Disruption::kind);
+    }
+
+    /// Selects a fault that causes this kind of disruption. It prefers one that can hit any node, since a run may have to isolate a
+    /// follower.
+    Optional<Fault> select(Disruption.Kind kind, List<Fault> faults) {
+        return faults.stream()
+                .filter(fault -> findKind(fault).equals(Optional.of(kind)))
+                .min(Comparator.comparing(Fault::aimsAtTheLeader));
+    }
+}
