@@ -1,0 +1,114 @@
+package dev.ordeal.workloads.mutants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.workloads.mutants.MutantRun.Setting;
+import dev.ordeal.workloads.workload.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Runs every mutant with ten seeds and under awkward settings, and the correct store as often. `-Dmutants=REGEX` selects some.
+@Tag("nightly")
+final class AllMutantsTest {
+    private static final List<String> FAULTS =
+            List.of("partition", "pause", "kill", "power", "partition,kill,pause,power");
+
+    /// Lists so many runs of each mutant, each with the next seed and the next of its workloads.
+    private static List<MutantRun> listRuns(Setting setting, ToIntFunction<Mutant> count) {
+        List<MutantRun> runs = new ArrayList<>();
+        for (Mutant mutant : Mutant.values()) {
+            List<String> workloads = mutant.workloads();
+            if (!workloads.isEmpty()
+                    && mutant.name().matches(System.getProperty("mutants", ".*"))) {
+                IntStream.range(0, count.applyAsInt(mutant))
+                        .map(turn -> turn + 2 * setting.ordinal())
+                        .forEach(turn ->
+                                runs.add(
+                                        new MutantRun(
+                                                mutant,
+                                                workloads.get(turn % workloads.size()),
+                                                mutant.faults,
+                                                setting,
+                                                turn + 1)));
+            }
+        }
+        return runs;
+    }
+
+    /// Makes these runs, and describes those whose judgement is of interest.
+    private static List<String> findRuns(
+            List<MutantRun> runs, BiPredicate<MutantRun, Judgement> isOfInterest) {
+        return runs.parallelStream()
+                .flatMap(run -> {
+                    Judgement judgement = run.run();
+                    Verdict verdict = judgement.verdict();
+                    return isOfInterest.test(run, judgement)
+                            ? Stream.of(run + " is " + verdict.label() + ": " + verdict.sentence())
+                            : Stream.empty();
+                })
+                .toList();
+    }
+
+    @Test
+    void withTheDefaultsEveryMutantIsViolatedWithEverySeed() {
+        assertThat(
+                        findRuns(
+                                listRuns(
+                                        Setting.DEFAULTS,
+                                        mutant -> Math.max(10, mutant.workloads().size())),
+                                (run, judgement) -> judgement.violated().isEmpty()))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DEFAULTS")
+    void noMutantIsValidWhileTheVerdictClaimsToHaveTestedItsMistake(Setting setting) {
+        List<MutantRun> runs = listRuns(setting, mutant -> Math.min(2, mutant.workloads().size()));
+        // Followers that refuse forward nothing.
+        runs.removeIf(run ->
+                run.mutant().mistake == null
+                        || (setting == Setting.FOLLOWERS_REFUSE
+                                && run.mutant() == Mutant.FORWARDED_CAS_LOSES_CONDITION));
+
+        assertThat(
+                        findRuns(
+                                runs,
+                                (run, judgement) ->
+                                        judgement.verdict() instanceof Verdict.Valid
+                                                && run.claimsToHaveTestedMutant(judgement)))
+                .isEmpty();
+    }
+
+    @Test
+    void theCorrectStoreIsNeverViolatedAndHardlyEverUndecided() {
+        List<Workload> workloads = Workload.all();
+        List<MutantRun> runs =
+                IntStream.range(0, Integer.getInteger("runs", 200))
+                        .mapToObj(seed ->
+                                new MutantRun(
+                                        Mutant.NONE,
+                                        workloads.get(seed % workloads.size()).name(),
+                                        FAULTS.get(seed % FAULTS.size()),
+                                        Setting.values()[seed % Setting.values().length],
+                                        seed))
+                        .toList();
+
+        assertThat(
+                        findRuns(
+                                runs,
+                                (run, judgement) ->
+                                        !(judgement.verdict() instanceof Verdict.Valid)))
+                .noneMatch(line -> line.contains(" is violated"))
+                .hasSizeLessThanOrEqualTo(2);
+    }
+}

@@ -1,0 +1,81 @@
+package dev.ordeal.workloads.mutants;
+
+import dev.ordeal.checker.reach.Mistake;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A variant of the [MutantStore] that makes one mistake whenever it can. The first ones are mistakes of replication, which
+/// [RaftNode] makes. The others are one wrong branch of an operation each, in [StoreData].
+enum Mutant {
+    NONE(null, "", ""),
+
+    READ_RETURNS_PREVIOUS(Mistake.STALE_READ, "none", Names.LINEARIZABLE),
+    FOLLOWER_READS_LOCALLY(Mistake.STALE_READ, "none", "register"),
+    LONELY_FOLLOWER_READS(Mistake.ISOLATED_READ, "partition", Names.LINEARIZABLE),
+    LEADER_READS_LOCALLY(Mistake.DEPOSED_READ, "partition", Names.LINEARIZABLE),
+    PAUSED_LEADER_READS_LOCALLY(Mistake.DEPOSED_READ, "pause", "register"),
+    LONELY_FOLLOWER_WRITES(Mistake.ISOLATED_WRITE, "partition", Names.DURABLE),
+    LEADER_ACKNOWLEDGES_AT_ONCE(Mistake.UNREPLICATED_WRITE, "partition", Names.DURABLE),
+    LEADER_GIVES_UP_WAITING(Mistake.UNREPLICATED_WRITE, "partition", "register"),
+    WRITES_LATE(Mistake.UNWRITTEN_WRITE, "kill", Names.DURABLE),
+    NEVER_SYNCS(Mistake.UNSYNCED_WRITE, "power", Names.DURABLE),
+
+    WRITE_KEEPS_OLD_VALUE(Mistake.STALE_READ, "none", "register"),
+    READ_OF_ABSENT_KEY_INVENTS_VALUE(null, "none", "register"),
+    CAS_NEVER_COMPARES(Mistake.CAS_IGNORES_VALUE, "none", "register kv"),
+    FORWARDED_CAS_LOSES_CONDITION(Mistake.CAS_IGNORES_VALUE, "none", "register"),
+    CAS_OF_ABSENT_KEY_SUCCEEDS(Mistake.CAS_IGNORES_VALUE, "none", "register"),
+    CAS_FOR_ABSENT_REPLACES(Mistake.CAS_IGNORES_ABSENT, "none", "register kv"),
+    CAS_ALWAYS_REFUSES(Mistake.CAS_IGNORES_VALUE, "none", "register"),
+    REFUSED_CAS_WRITES(Mistake.CAS_IGNORES_VALUE, "none", "register"),
+    ACCEPTED_CAS_WRITES_NOTHING(Mistake.CAS_IGNORES_VALUE, "none", "register"),
+    DELETE_DOES_NOTHING(null, "none", "kv"),
+    INCREMENT_ADDS_TWICE(null, "none", "kv counter"),
+    INCREMENT_WRAPS_AROUND(null, "none", "kv"),
+    APPEND_REPLACES_TEXT(null, "none", "kv"),
+    APPEND_PREPENDS(null, "none", "append kv queue watch list-append"),
+    APPEND_REPEATS_ELEMENT(null, "none", "append queue watch list-append"),
+    APPEND_DROPS_OLDER_ELEMENTS(null, "none", "append set queue watch list-append"),
+    DECLARE_REPLACES(Mistake.SECOND_DECLARATION, "none", "sus"),
+    DECLARE_ALWAYS_SUCCEEDS(Mistake.SECOND_DECLARATION, "none", "sus"),
+    DEQUEUE_KEEPS_ELEMENT(Mistake.ELEMENT_DELIVERED_TWICE, "none", "queue"),
+    DEQUEUE_OF_EMPTY_QUEUE_REPEATS(Mistake.ELEMENT_DELIVERED_TWICE, "none", "queue"),
+    GENERATE_REPEATS(Mistake.ID_GIVEN_TWICE, "none", "ids"),
+    TRANSFER_OVERDRAWS(Mistake.OVERDRAFT, "none", "bank"),
+    TRANSFER_ONLY_DEBITS(null, "none", "bank"),
+    REFUSED_TRANSFER_CREDITS(Mistake.OVERDRAFT, "none", "bank"),
+    ACQUIRE_ALWAYS_GRANTS(Mistake.LOCK_GRANTED_TWICE, "none", "lock"),
+
+    /// It behaves like a lease of no length, so it breaks no promise. Its runs must be undecided.
+    ACQUIRE_STEALS(Mistake.LOCK_GRANTED_TWICE, "none", ""),
+
+    ACQUIRE_REPEATS_TOKEN(null, "none", "lock"),
+    RELEASE_NEVER_COMPARES(null, "none", "lock"),
+    TRANSACTION_READS_BEFORE_ITS_WRITES(Mistake.OWN_WRITE_UNSEEN, "none", Names.TRANSACTIONS),
+    TRANSACTION_READS_ON_ARRIVAL(Mistake.LOST_UPDATE, "none", Names.TRANSACTIONS);
+
+    private static final class Names {
+        static final String TRANSACTIONS = "list-append rw-register";
+        static final String LINEARIZABLE = "register kv append sus counter bank " + TRANSACTIONS;
+        static final String DURABLE = LINEARIZABLE + " set queue ids watch";
+    }
+
+    /// The listed mistake that it makes; null if it makes one that no verdict claims to have tested.
+    final @Nullable Mistake mistake;
+
+    /// The text of `--faults` with which it must be found.
+    final String faults;
+
+    private final String workloads;
+
+    Mutant(@Nullable Mistake mistake, String faults, String workloads) {
+        this.mistake = mistake;
+        this.faults = faults;
+        this.workloads = workloads;
+    }
+
+    /// The workloads that must find it.
+    List<String> workloads() {
+        return workloads.isEmpty() ? List.of() : List.of(workloads.split(" ", -1));
+    }
+}

@@ -1,0 +1,128 @@
+package dev.ordeal.workloads.mutants;
+
+import dev.ordeal.checker.Expectations;
+import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.Sufficiency;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.execute.SimulatedExecutor;
+import dev.ordeal.workloads.plan.Extension;
+import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.Goals;
+import dev.ordeal.workloads.plan.ProbePlanner;
+import dev.ordeal.workloads.plan.RunDefaults;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.TestSpec;
+import dev.ordeal.workloads.sim.Simulation;
+import dev.ordeal.workloads.workload.Workload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// One run of the [MutantStore], planned, extended and judged as by `ordeal run --cluster sim`.
+record MutantRun(Mutant mutant, String workload, String faults, Setting setting, long seed) {
+    /// The defaults, and what an honest user may have in their place.
+    enum Setting {
+        DEFAULTS,
+        SLOW_ELECTIONS,
+        A_THOUSAND_KEYS,
+        LOW_RATE,
+        TWO_SECONDS,
+        ONE_CLIENT,
+        THREE_NODES,
+        FOUR_NODES,
+        UNKNOWN_LEADER,
+        FOLLOWERS_REFUSE,
+        FIXED_KEYS
+    }
+
+    Scenario plan() {
+        boolean hidesLeader = setting == Setting.UNKNOWN_LEADER;
+        Workload named = Workload.named(workload).orElseThrow();
+        String requested =
+                hidesLeader
+                        ? faults.replaceAll("\\b(partition|pause)\\b", "$1:one")
+                                .replace("kill", "kill:all")
+                                .replace("power", "power:all")
+                        : faults;
+        TestSpec spec =
+                new TestSpec(
+                                hidesLeader ? "mutant-store" : "mutant-store-with-leader",
+                                RunSpec.ClusterKind.SIM)
+                        .workload(named)
+                        .faults(requested)
+                        .seed(seed)
+                        .nodes(
+                                switch (setting) {
+                                    case THREE_NODES -> 3;
+                                    case FOUR_NODES -> 4;
+                                    default -> 5;
+                                })
+                        .time(Duration.ofSeconds(setting == Setting.TWO_SECONDS ? 2 : 30))
+                        .clients(
+                                setting != Setting.ONE_CLIENT
+                                        ? RunDefaults.CLIENTS
+                                        : named.readsEveryNode() ? 5 : 1)
+                        .rate(setting == Setting.LOW_RATE ? 2 : RunDefaults.RATE)
+                        .keys(setting == Setting.A_THOUSAND_KEYS ? 1_000 : RunDefaults.KEYS);
+        long electionNanos =
+                setting == Setting.SLOW_ELECTIONS
+                        ? 5_000_000_000L
+                        : MutantStore.Variant.USUAL_ELECTION_NANOS;
+        RunSpec planted =
+                spec.spec()
+                        .planting(
+                                new MutantStore.Variant(
+                                                mutant,
+                                                electionNanos,
+                                                setting == Setting.FOLLOWERS_REFUSE)
+                                        .toBug());
+        Scenario scenario =
+                Goals.requesting(requested, Scenario.of(planted, Simulation.calm(planted)));
+        return new ProbePlanner(scenario).addProbes(FaultPace.USUAL, setting == Setting.FIXED_KEYS);
+    }
+
+    Judgement run() {
+        return run(plan -> plan);
+    }
+
+    Judgement run(UnaryOperator<Scenario> change) {
+        Scenario plan = change.apply(plan());
+        for (int attempt = 0; ; attempt++) {
+            RunRecord record = record(plan);
+            Judgement judgement = new Judge().judge(record, Bounds.defaults());
+            Optional<Extension> extension =
+                    judgement.verdict() instanceof Verdict.Undecided
+                                    && plan.plan().requests().mayAddStrikes()
+                            ? Extension.closing(
+                                    Sufficiency.of(record).orElseThrow().gaps(), plan, attempt)
+                            : Optional.empty();
+            if (extension.isEmpty()) {
+                return judgement;
+            }
+            plan = extension.get().appendedTo(plan);
+        }
+    }
+
+    static RunRecord record(Scenario plan) {
+        RunRecord ofSwarm = new SimulatedExecutor(new Cancellation()).run(plan).record();
+        List<String> kinds = plan.spec().faults().stream().map(Fault::kind).distinct().toList();
+        return new RunRecord(
+                ofSwarm.history(),
+                List.of(),
+                plan.checks(),
+                new Expectations(kinds, 10, 0, ofSwarm.expectations().progressNanos()));
+    }
+
+    boolean claimsToHaveTestedMutant(Judgement judgement) {
+        return judgement.mistakes().stream()
+                .anyMatch(
+                        tested -> tested.mistake() == mutant.mistake && tested.opportunities() > 0);
+    }
+}

@@ -1,0 +1,136 @@
+package dev.ordeal.workloads.mutants;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.client.Client;
+import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.simulated.Deployment;
+import dev.ordeal.nemesis.simulated.Host;
+import dev.ordeal.nemesis.simulated.Setting;
+import dev.ordeal.nemesis.simulated.SimulatedClient;
+import dev.ordeal.nemesis.simulated.SimulatedNode;
+import dev.ordeal.nemesis.simulated.SimulatedSystem;
+import dev.ordeal.nemesis.simulated.Tuning;
+import dev.ordeal.nemesis.system.Claims;
+import dev.ordeal.nemesis.system.Failover;
+import dev.ordeal.nemesis.system.Launch;
+import dev.ordeal.nemesis.system.Leadership;
+import dev.ordeal.nemesis.system.NodeStatus;
+import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.workloads.workload.Workload;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A small correct store for all built-in workloads, which runs in `sim`, and its [mutants][Mutant]. This class does not tell its
+/// leader; [WithLeader] does.
+public class MutantStore implements SimulatedSystem, TestedSystem {
+    /// What a run plants in place of a bug.
+    record Variant(Mutant mutant, long electionNanos, boolean followersRefuse) {
+        static final long USUAL_ELECTION_NANOS = 150_000_000L;
+
+        String toBug() {
+            return mutant + " " + electionNanos + " " + followersRefuse;
+        }
+
+        static Variant ofBug(String bug) {
+            String[] words = bug.split(" ", -1);
+            return new Variant(
+                    Mutant.valueOf(words[0]),
+                    Long.parseLong(words[1]),
+                    Boolean.parseBoolean(words[2]));
+        }
+    }
+
+    /// The same store, which tells its leader and declares that it elects.
+    public static final class WithLeader extends MutantStore implements Leadership {
+        @Override
+        public String name() {
+            return "mutant-store-with-leader";
+        }
+
+        @Override
+        public Failover failover() {
+            return Failover.AUTOMATIC;
+        }
+
+        @Override
+        public NodeStatus status(Placement node, Duration timeout) {
+            throw new UnsupportedOperationException("it runs only in sim");
+        }
+    }
+
+    @Override
+    public String name() {
+        return "mutant-store";
+    }
+
+    @Override
+    public Claims claims() {
+        return Claims.linearizable(
+                        Workload.all().stream().map(Workload::name).toArray(String[]::new))
+                .and("list-append", "strict-serializable")
+                .and("rw-register", "strict-serializable");
+    }
+
+    @Override
+    public Tuning tuning() {
+        return new Tuning.None();
+    }
+
+    @Override
+    public Deployment deploy(Setting setting, Tuning tuning, Optional<String> bug) {
+        return new Nodes(Variant.ofBug(bug.orElseThrow()), new HashMap<>());
+    }
+
+    private record Nodes(Variant variant, Map<NodeId, List<Object>> journals)
+            implements Deployment, SimulatedClient {
+        @Override
+        public SimulatedNode start(Host host) throws IOException {
+            return new RaftNode(
+                    host, variant, journals.computeIfAbsent(host.id(), first -> new ArrayList<>()));
+        }
+
+        @Override
+        public SimulatedClient client(long process) {
+            return this;
+        }
+
+        @Override
+        public Object request(Operation operation) {
+            return operation;
+        }
+
+        @Override
+        public Completion completion(Object request, Object response) {
+            return (Completion) response;
+        }
+
+        @Override
+        public Completion none(NoResponse why, NodeId node) {
+            return why == NoResponse.DOWN
+                    ? new Completion.Failed(node + " is down")
+                    : new Completion.Unknown("no answer from " + node);
+        }
+    }
+
+    @Override
+    public List<Port> ports() {
+        return List.of(new Port(CLIENT, 8000), new Port(PEER, 9000));
+    }
+
+    @Override
+    public Launch launch(Placement placement) {
+        throw new UnsupportedOperationException("it runs only in sim");
+    }
+
+    @Override
+    public Client open(Placement placement, long process) {
+        throw new UnsupportedOperationException("it runs only in sim");
+    }
+}

@@ -1,0 +1,392 @@
+package dev.ordeal.workloads.mutants;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.simulated.Host;
+import dev.ordeal.nemesis.simulated.SimulatedNode;
+import dev.ordeal.nemesis.system.NodeStatus;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// A node of the [MutantStore]: a plain Raft, whose reads go through the log.
+final class RaftNode implements SimulatedNode {
+    private static final long HEARTBEAT_NANOS = 50_000_000L;
+
+    /// How long a mutant waits before it does what it should have waited for.
+    private static final long LATE_NANOS = 500_000_000L;
+
+    /// @param operation null for the first entry of a leader
+    /// @param result what the client gets in place of the outcome; null: the outcome
+    private record Entry(
+            long term, @Nullable Operation operation, long nanos, @Nullable Completion result) {}
+
+    private record Vote(long term, @Nullable NodeId candidate) {}
+
+    private record Stored(int after, List<Entry> entries) {}
+
+    private record RequestVote(long term, int length, long lastTerm) {}
+
+    private record Append(long term, int after, long afterTerm, List<Entry> entries, int commit) {}
+
+    /// @param index how much of the log matches, or from where the leader should try again
+    private record Reply(long term, boolean isYes, int index) {}
+
+    private record Waiting(Entry entry, Consumer<Object> client) {}
+
+    private final Host host;
+    private final MutantStore.Variant variant;
+    private final Mutant mutant;
+    private final Journal journal;
+    private final StoreData data;
+    private final RandomGenerator random;
+    private final List<Entry> log = new ArrayList<>();
+    private final Map<Integer, Waiting> waiting = new HashMap<>();
+    private final Map<NodeId, Integer> matched = new HashMap<>();
+    private final Map<NodeId, Integer> next = new HashMap<>();
+    private final Set<NodeId> votes = new HashSet<>();
+
+    /// What must wait until the journal is synced.
+    private final List<Runnable> outbox = new ArrayList<>();
+
+    private Vote vote = new Vote(0, null);
+    private @Nullable NodeId leader;
+    private int commit;
+    private long heardNanos;
+    private long dueNanos;
+
+    RaftNode(Host host, MutantStore.Variant variant, List<Object> records) throws IOException {
+        this.host = host;
+        this.variant = variant;
+        this.mutant = variant.mutant();
+        this.data = new StoreData(mutant);
+        this.random = host.random();
+        this.journal = new Journal(host.disk(), records);
+        journal.records().forEach(this::replay);
+        heardNanos = now();
+        resetTimer();
+    }
+
+    private long now() {
+        return host.clock().getAsLong();
+    }
+
+    private void replay(Object record) {
+        if (record instanceof Stored(int after, List<Entry> entries)) {
+            log.subList(after, log.size()).clear();
+            log.addAll(entries);
+        } else {
+            vote = (Vote) record;
+        }
+    }
+
+    private void store(Object record) {
+        journal.add(record);
+        replay(record);
+    }
+
+    private void resetTimer() {
+        dueNanos = now() + random.nextLong(variant.electionNanos(), 2 * variant.electionNanos());
+    }
+
+    @Override
+    public boolean leads() {
+        return host.id().equals(leader);
+    }
+
+    private long termAt(int length) {
+        return length == 0 ? 0 : log.get(length - 1).term;
+    }
+
+    private void observe(long term) {
+        if (term > vote.term) {
+            store(new Vote(term, null));
+            if (leads()) {
+                resetTimer();
+            }
+            leader = null;
+        }
+    }
+
+    @Override
+    public void tick(int passed) {
+        if (now() < dueNanos) {
+            return;
+        }
+        if (leads()) {
+            dueNanos = now() + HEARTBEAT_NANOS;
+            host.peers().forEach(this::replicate);
+            return;
+        }
+        store(new Vote(vote.term + 1, host.id()));
+        leader = null;
+        resetTimer();
+        votes.clear();
+        RequestVote request = new RequestVote(vote.term, log.size(), termAt(log.size()));
+        host.peers().forEach(peer -> send(peer, request, reply -> countVote(peer.node(), reply)));
+        countVote(host.id(), new Reply(vote.term, true, 0));
+    }
+
+    private void send(Host.Peer peer, Object message, Consumer<Reply> onReply) {
+        long term = vote.term;
+        outbox.add(() ->
+                peer.send(
+                        message,
+                        answer -> {
+                            Reply reply = (Reply) answer;
+                            observe(reply.term);
+                            if (vote.term == term) {
+                                onReply.accept(reply);
+                            }
+                        }));
+    }
+
+    private void countVote(NodeId voter, Reply reply) {
+        if (reply.isYes
+                && votes.add(voter)
+                && leader == null
+                && 2 * votes.size() > host.peers().size() + 1) {
+            leader = host.id();
+            matched.clear();
+            host.peers().forEach(peer -> next.put(peer.node(), log.size()));
+            dueNanos = now() + HEARTBEAT_NANOS;
+            propose(new Entry(vote.term, null, now(), null));
+        }
+    }
+
+    private void propose(Entry entry) {
+        store(new Stored(log.size(), List.of(entry)));
+        host.peers().forEach(this::replicate);
+        outbox.add(this::advanceCommit);
+    }
+
+    private void replicate(Host.Peer peer) {
+        int after = next.getOrDefault(peer.node(), 0);
+        List<Entry> entries = List.copyOf(log.subList(after, log.size()));
+        next.put(peer.node(), log.size());
+        send(
+                peer,
+                new Append(vote.term, after, termAt(after), entries, commit),
+                reply -> {
+                    if (reply.isYes) {
+                        matched.merge(peer.node(), reply.index, Math::max);
+                        outbox.add(this::advanceCommit);
+                    } else {
+                        next.put(peer.node(), Math.min(reply.index, log.size()));
+                    }
+                });
+    }
+
+    private void advanceCommit() {
+        List<Integer> lengths = new ArrayList<>(List.of(log.size()));
+        host.peers().forEach(peer -> lengths.add(matched.getOrDefault(peer.node(), 0)));
+        lengths.sort(null);
+        int stored = lengths.get((lengths.size() - 1) / 2);
+        if (leads() && termAt(stored) == vote.term) {
+            applyUpTo(stored);
+        }
+    }
+
+    private void applyUpTo(int length) {
+        while (commit < length) {
+            Entry entry = log.get(commit++);
+            Completion outcome =
+                    entry.operation == null
+                            ? Completion.done()
+                            : data.apply(entry.operation, entry.nanos);
+            Waiting client = waiting.remove(commit);
+            if (client != null && client.entry.equals(entry)) {
+                client.client.accept(entry.result == null ? outcome : entry.result);
+            }
+        }
+    }
+
+    @Override
+    public void receive(NodeId from, Object message, Consumer<Object> onReply) {
+        if (mutant == Mutant.PAUSED_LEADER_READS_LOCALLY) {
+            // The simulator delivers in order. A real server may read its clients' sockets first.
+            host.after(1_000_000, () -> handle(from, message, onReply));
+        } else {
+            handle(from, message, onReply);
+        }
+    }
+
+    private void handle(NodeId from, Object message, Consumer<Object> onReply) {
+        Reply reply =
+                message instanceof Append append
+                        ? append(from, append)
+                        : vote(from, (RequestVote) message);
+        outbox.add(() -> onReply.accept(reply));
+    }
+
+    private Reply vote(NodeId candidate, RequestVote request) {
+        observe(request.term);
+        long lastTerm = termAt(log.size());
+        boolean grants =
+                request.term == vote.term
+                        && (vote.candidate == null || vote.candidate.equals(candidate))
+                        && (request.lastTerm > lastTerm
+                                || (request.lastTerm == lastTerm && request.length >= log.size()));
+        if (grants) {
+            store(new Vote(vote.term, candidate));
+            resetTimer();
+        }
+        return new Reply(vote.term, grants, 0);
+    }
+
+    private Reply append(NodeId sender, Append append) {
+        observe(append.term);
+        if (append.term < vote.term) {
+            return new Reply(vote.term, false, commit);
+        }
+        leader = sender;
+        heardNanos = now();
+        resetTimer();
+        if (append.after > log.size() || termAt(append.after) != append.afterTerm) {
+            return new Reply(vote.term, false, commit);
+        }
+        int end = append.after + append.entries.size();
+        if (end > log.size()
+                || termAt(end)
+                        != (append.entries.isEmpty()
+                                ? append.afterTerm
+                                : append.entries.getLast().term)) {
+            store(new Stored(append.after, append.entries));
+        }
+        applyUpTo(Math.min(append.commit, end));
+        return new Reply(vote.term, true, end);
+    }
+
+    @Override
+    public void request(Object request, Consumer<Object> client) {
+        Operation operation = (Operation) request;
+        if (answersAlone(operation)) {
+            client.accept(data.apply(operation, now()));
+        } else if (leads()) {
+            lead(operation, client);
+        } else if (leader == null || variant.followersRefuse()) {
+            client.accept(new Completion.Failed("not the leader"));
+        } else {
+            boolean losesCondition =
+                    mutant == Mutant.FORWARDED_CAS_LOSES_CONDITION
+                            && operation.f().equals(Operation.CAS);
+            Operation forwarded =
+                    losesCondition
+                            ? Operation.write(operation.requiredKey(), operation.replacement())
+                            : operation;
+            host.peers().stream()
+                    .filter(peer -> peer.node().equals(leader))
+                    .forEach(peer -> peer.call(forwarded, 2 * LATE_NANOS, client));
+        }
+    }
+
+    /// Whether a mutant answers from its own state. A new leader has to commit an entry first.
+    private boolean answersAlone(Operation operation) {
+        boolean isLonely =
+                !leads()
+                        && commit > 0
+                        && now() - heardNanos > Math.max(LATE_NANOS, variant.electionNanos());
+        return switch (mutant) {
+            case FOLLOWER_READS_LOCALLY -> operation.reads() && !leads() && commit > 0;
+            case LONELY_FOLLOWER_READS -> operation.reads() && isLonely;
+            case LONELY_FOLLOWER_WRITES -> !operation.reads() && isLonely;
+            case LEADER_READS_LOCALLY, PAUSED_LEADER_READS_LOCALLY ->
+                    operation.reads() && leads() && termAt(commit) == vote.term;
+            default -> false;
+        };
+    }
+
+    private void lead(Operation operation, Consumer<Object> client) {
+        boolean readsEarly =
+                mutant == Mutant.TRANSACTION_READS_ON_ARRIVAL
+                        && !operation.reads()
+                        && termAt(commit) == vote.term;
+        Entry entry =
+                new Entry(
+                        vote.term,
+                        operation,
+                        now(),
+                        readsEarly ? data.copy().apply(operation, now()) : null);
+        propose(entry);
+        int length = log.size();
+        waiting.put(length, new Waiting(entry, client));
+        heardNanos = now();
+        boolean isChange = !operation.reads() && !operation.f().equals(Operation.WATCH);
+        if (isChange && mutant == Mutant.LEADER_ACKNOWLEDGES_AT_ONCE) {
+            acknowledgeEarly(length);
+        } else if (isChange && mutant == Mutant.LEADER_GIVES_UP_WAITING) {
+            host.after(LATE_NANOS, () -> acknowledgeEarly(length));
+        }
+    }
+
+    /// Answers with the outcome that an entry will have if it is committed.
+    private void acknowledgeEarly(int length) {
+        Waiting client = leads() && length <= log.size() ? waiting.remove(length) : null;
+        if (client == null) {
+            return;
+        }
+        StoreData ahead = data.copy();
+        Completion outcome = Completion.done();
+        for (Entry entry : log.subList(commit, length)) {
+            outcome = entry.operation == null ? outcome : ahead.apply(entry.operation, entry.nanos);
+        }
+        client.client.accept(outcome);
+    }
+
+    @Override
+    public boolean awaitsSync() {
+        return !journal.isSynced() && mutant != Mutant.WRITES_LATE && mutant != Mutant.NEVER_SYNCS;
+    }
+
+    @Override
+    public void settle() throws IOException {
+        int count = journal.records().size();
+        if (awaitsSync()) {
+            journal.write(count);
+            journal.sync();
+        } else if (!journal.isSynced()) {
+            persistLate(count);
+        }
+        List<Runnable> due = List.copyOf(outbox);
+        outbox.clear();
+        due.forEach(Runnable::run);
+    }
+
+    /// Leaves the last fifty records unwritten, or all records unsynced.
+    private void persistLate(int count) throws IOException {
+        journal.write(mutant == Mutant.WRITES_LATE ? Math.max(0, count - 50) : count);
+        if (mutant == Mutant.WRITES_LATE) {
+            journal.sync();
+        }
+    }
+
+    @Override
+    public NodeStatus status() {
+        return new NodeStatus(
+                host.id(),
+                1,
+                leads() ? "leader" : "follower",
+                vote.term,
+                Optional.ofNullable(leader),
+                commit,
+                commit,
+                log.size(),
+                "",
+                new TreeSet<>(),
+                new TreeSet<>(),
+                false);
+    }
+
+    @Override
+    public void close() {}
+}
