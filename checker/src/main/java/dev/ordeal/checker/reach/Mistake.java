@@ -4,12 +4,12 @@ import static dev.ordeal.checker.reach.Premise.CAN_SPARE_NODE;
 import static dev.ordeal.checker.reach.Premise.CLIENTS_STAY;
 import static dev.ordeal.checker.reach.Premise.CUTS_ALL_POWER;
 import static dev.ordeal.checker.reach.Premise.CUTS_FOLLOWER;
-import static dev.ordeal.checker.reach.Premise.CUTS_LINKS;
+import static dev.ordeal.checker.reach.Premise.CUTS_LEADER;
 import static dev.ordeal.checker.reach.Premise.FAILS_OVER;
 import static dev.ordeal.checker.reach.Premise.HAS_FRESH_KEYS;
 import static dev.ordeal.checker.reach.Premise.HAS_REPLICAS;
-import static dev.ordeal.checker.reach.Premise.ISOLATES;
 import static dev.ordeal.checker.reach.Premise.ISOLATES_FOLLOWER;
+import static dev.ordeal.checker.reach.Premise.ISOLATES_LEADER;
 import static dev.ordeal.checker.reach.Premise.KILLS_ALL;
 import static dev.ordeal.checker.reach.Premise.KNOWS_LEADER;
 import static dev.ordeal.checker.reach.Premise.MAJORITY_WRITES;
@@ -73,7 +73,7 @@ public enum Mistake {
     DEPOSED_READ(
             "a deposed leader answers reads from its own state",
             HAS_REPLICAS,
-            ISOLATES,
+            ISOLATES_LEADER,
             KNOWS_LEADER,
             CAN_SPARE_NODE,
             FAILS_OVER,
@@ -94,7 +94,7 @@ public enum Mistake {
     UNREPLICATED_WRITE(
             "the leader acknowledges a write before it is replicated",
             HAS_REPLICAS,
-            CUTS_LINKS,
+            CUTS_LEADER,
             KNOWS_LEADER,
             HAS_FRESH_KEYS,
             CAN_SPARE_NODE,

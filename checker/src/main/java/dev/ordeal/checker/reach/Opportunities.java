@@ -198,9 +198,9 @@ final class Opportunities {
     private boolean holds(Premise premise) {
         return switch (premise) {
             case HAS_REPLICAS,
-                    ISOLATES,
+                    ISOLATES_LEADER,
                     ISOLATES_FOLLOWER,
-                    CUTS_LINKS,
+                    CUTS_LEADER,
                     CUTS_FOLLOWER,
                     KILLS_ALL,
                     CUTS_ALL_POWER,

@@ -8,15 +8,15 @@ import dev.ordeal.checker.api.Internal;
 public enum Premise {
     HAS_REPLICAS("it needs three or more nodes that serve clients"),
 
-    /// A requested fault can cut off or pause a minority of the nodes.
-    ISOLATES("no requested fault isolates a node, as --faults partition or pause does"),
+    /// A requested fault can cut off or pause a minority with the leader.
+    ISOLATES_LEADER("no requested fault isolates the leader, as --faults partition or pause does"),
 
     /// The same for a minority without the leader.
     ISOLATES_FOLLOWER(
             "no requested fault isolates a follower, as --faults partition or pause does"),
 
-    /// A requested fault can cut off a minority of the nodes in both directions.
-    CUTS_LINKS("no requested fault cuts a node off, as --faults partition does"),
+    /// A requested fault can cut off a minority with the leader, in both directions.
+    CUTS_LEADER("no requested fault cuts the leader off, as --faults partition does"),
 
     /// The same for a minority without the leader.
     CUTS_FOLLOWER("no requested fault cuts a follower off, as --faults partition does"),
@@ -66,9 +66,9 @@ public enum Premise {
     boolean isUsersChoice() {
         return switch (this) {
             case HAS_REPLICAS,
-                    ISOLATES,
+                    ISOLATES_LEADER,
                     ISOLATES_FOLLOWER,
-                    CUTS_LINKS,
+                    CUTS_LEADER,
                     CUTS_FOLLOWER,
                     KILLS_ALL,
                     CUTS_ALL_POWER ->

@@ -6,7 +6,6 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -16,6 +15,11 @@ import java.util.SplittableRandom;
 public record Disruptions(List<NodeId> nodes) {
     /// A fault that chooses among the nodes at random chooses a given one within so many draws for each node.
     private static final int DRAWS_PER_NODE = 20;
+
+    enum Role {
+        LEADER,
+        FOLLOWER
+    }
 
     /// Classifies a course of this fault; empty if it causes no disruption.
     public Optional<Disruption> classify(Fault fault, Course course) {
@@ -50,19 +54,12 @@ public record Disruptions(List<NodeId> nodes) {
         return Optional.empty();
     }
 
-    /// The disruption that a fault can cause at the leader; empty if it cannot cause any.
-    Optional<Disruption.Kind> findKind(Fault fault) {
+    /// Whether a fault can cause this kind of disruption at a node with this role.
+    boolean canCause(Disruption.Kind kind, Role role, Fault fault) {
         NodeId leader = nodes.getFirst();
-        return aimAt(leader, fault, Optional.of(leader), 0)
+        return aimAt(role == Role.LEADER ? leader : nodes.getLast(), fault, Optional.of(leader), 0)
                 .flatMap(course -> classify(fault, course))
-                .map(Disruption::kind);
-    }
-
-    /// Selects a fault that causes this kind of disruption. It prefers one that can hit any node, since a run may have to isolate a
-    /// follower.
-    Optional<Fault> select(Disruption.Kind kind, List<Fault> faults) {
-        return faults.stream()
-                .filter(fault -> findKind(fault).equals(Optional.of(kind)))
-                .min(Comparator.comparing(Fault::aimsAtTheLeader));
+                .filter(disruption -> disruption.kind() == kind)
+                .isPresent();
     }
 }

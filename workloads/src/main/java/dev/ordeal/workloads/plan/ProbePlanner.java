@@ -13,11 +13,14 @@ import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.workloads.plan.Disruptions.Role;
 import dev.ordeal.workloads.workload.Mistakes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -29,6 +32,7 @@ public final class ProbePlanner {
     private final Services services;
     private final Disruptions disruptions;
     private final List<Mistake> mistakes;
+    private final boolean hasReplicas;
 
     public ProbePlanner(Scenario scenario) {
         this.scenario = scenario;
@@ -36,6 +40,10 @@ public final class ProbePlanner {
         this.services = spec.services();
         this.disruptions = new Disruptions(services.nodes());
         this.mistakes = findMistakes(scenario);
+        this.hasReplicas =
+                !mistakes.isEmpty()
+                        && services.clientNodes().size() >= 3
+                        && !spec.testsApplication();
     }
 
     /// The mistakes of the workload, unless a check of its history is ignored.
@@ -76,33 +84,38 @@ public final class ProbePlanner {
     }
 
     public boolean hasReplicas() {
-        return services.clientNodes().size() >= 3 && !spec.testsApplication();
+        return hasReplicas;
     }
 
-    /// Selects a requested fault that causes this disruption; empty if the run cannot probe one.
-    private Optional<Fault> selectFault(Kind kind) {
-        return kind.isolates() && !hasReplicas()
-                ? Optional.empty()
-                : disruptions.select(kind, spec.faults());
+    /// Selects a requested fault that causes this disruption at a node with this role; empty if the run cannot probe one.
+    private Optional<Fault> selectFault(Kind kind, Role role) {
+        return spec.faults().stream()
+                .filter(fault ->
+                        (hasReplicas || !kind.isolates())
+                                && disruptions.canCause(kind, role, fault))
+                .findFirst();
+    }
+
+    /// Selects a requested fault that makes a premise hold; empty if there is none, or the premise is not about faults.
+    private Optional<Fault> selectFault(Premise premise) {
+        return switch (premise) {
+            case CUTS_LEADER -> selectFault(Kind.CUT, Role.LEADER);
+            case CUTS_FOLLOWER -> selectFault(Kind.CUT, Role.FOLLOWER);
+            case ISOLATES_LEADER ->
+                    selectFault(Premise.CUTS_LEADER).or(() -> selectFault(Kind.PAUSE, Role.LEADER));
+            case ISOLATES_FOLLOWER ->
+                    selectFault(Premise.CUTS_FOLLOWER)
+                            .or(() -> selectFault(Kind.PAUSE, Role.FOLLOWER));
+            case KILLS_ALL -> selectFault(Kind.KILL_ALL, Role.LEADER);
+            case CUTS_ALL_POWER -> selectFault(Kind.POWER_ALL, Role.LEADER);
+            default -> Optional.empty();
+        };
     }
 
     /// Selects a requested fault with which another strike can make an opportunity for this mistake.
     Optional<Fault> selectFaultFor(Mistake mistake) {
-        List<Premise> premises = mistake.premises();
-        Stream<Kind> kinds =
-                Stream.of(Kind.values())
-                        .filter(kind ->
-                                switch (kind) {
-                                    case CUT -> premises.contains(Premise.HAS_REPLICAS);
-                                    case PAUSE ->
-                                            premises.contains(Premise.ISOLATES)
-                                                    || premises.contains(Premise.ISOLATES_FOLLOWER);
-                                    case KILL_ALL -> premises.contains(Premise.KILLS_ALL);
-                                    case POWER_ALL -> premises.contains(Premise.CUTS_ALL_POWER);
-                                });
-        return kinds.flatMap(kind -> selectFault(kind).stream())
-                .filter(fault ->
-                        !fault.aimsAtTheLeader() || !premises.contains(Premise.MAJORITY_WRITES))
+        return mistake.premises().stream()
+                .flatMap(premise -> selectFault(premise).stream())
                 .findFirst();
     }
 
@@ -112,25 +125,13 @@ public final class ProbePlanner {
             return Probing.NONE;
         }
         ProbePlan probes = scenario.rules().probes();
-        Optional<Fault> cut = selectFault(Kind.CUT);
-        List<Fault> isolating =
-                Stream.concat(cut.stream(), selectFault(Kind.PAUSE).stream()).toList();
         Set<Premise> premises = EnumSet.noneOf(Premise.class);
-        addIf(hasReplicas(), Premise.HAS_REPLICAS, premises);
-        addIf(!isolating.isEmpty(), Premise.ISOLATES, premises);
-        addIf(cut.isPresent(), Premise.CUTS_LINKS, premises);
-        addIf(selectFault(Kind.KILL_ALL).isPresent(), Premise.KILLS_ALL, premises);
-        addIf(selectFault(Kind.POWER_ALL).isPresent(), Premise.CUTS_ALL_POWER, premises);
+        Stream.of(Premise.values())
+                .filter(premise -> selectFault(premise).isPresent())
+                .forEach(premises::add);
+        addIf(hasReplicas, Premise.HAS_REPLICAS, premises);
         addIf(knowsLeader(), Premise.KNOWS_LEADER, premises);
         addIf(failover() != Failover.NONE, Premise.FAILS_OVER, premises);
-        addIf(
-                !isolating.stream().allMatch(Fault::aimsAtTheLeader),
-                Premise.ISOLATES_FOLLOWER,
-                premises);
-        addIf(
-                cut.filter(fault -> !fault.aimsAtTheLeader()).isPresent(),
-                Premise.CUTS_FOLLOWER,
-                premises);
         addIf(!probes.sendsProbes() || probes.probesFreshKeys(), Premise.HAS_FRESH_KEYS, premises);
         addIf(probes.sendsProbes(), Premise.HAS_PROBES, premises);
         // Shrinking drops the requests together with the strikes that a probe would need.
@@ -164,8 +165,7 @@ public final class ProbePlanner {
         List<Strike> strikes = new ArrayList<>(scenario.plan().strikes());
         List<Strike> held = new ArrayList<>();
         for (Kind kind : probesStrikes() ? Kind.values() : new Kind[0]) {
-            selectFault(kind)
-                    .ifPresent(fault -> held.addAll(selectHeldStrikes(kind, fault, strikes)));
+            held.addAll(selectHeldStrikes(kind, strikes));
         }
         strikes.sort(Comparator.comparingLong(Strike::atNanos));
         // The user's own checks may rely on the names of the keys.
@@ -175,33 +175,40 @@ public final class ProbePlanner {
                 .withRules(scenario.rules().with(probes.holding(held)));
     }
 
-    /// Selects the strikes that wait for their probes, the earliest first. If the plan has too few with this fault, strikes of the same
-    /// kind get it, and then further ones are added at the end.
-    private List<Strike> selectHeldStrikes(Kind kind, Fault fault, List<Strike> strikes) {
-        List<Fault> alike =
-                spec.faults().stream()
-                        .filter(other -> disruptions.findKind(other).equals(Optional.of(kind)))
-                        .toList();
+    /// Selects the strikes that wait for their probes, the earliest first. A strike of another variant gets the fault that is needed,
+    /// and if the plan has too few strikes of that kind, further ones are added at its end.
+    private List<Strike> selectHeldStrikes(Kind kind, List<Strike> strikes) {
         List<Strike> held = new ArrayList<>();
         int place = 0;
-        while (held.size() < countHeldStrikes(kind, fault)) {
-            if (place == strikes.size()) {
-                strikes.add(drawLastStrike(fault, strikes));
+        for (Role role : listRoles(kind)) {
+            Fault fault = selectFault(kind, role).orElse(null);
+            for (boolean isFound = fault == null; !isFound; place++) {
+                if (place == strikes.size()) {
+                    strikes.add(drawLastStrike(Objects.requireNonNull(fault), strikes));
+                }
+                isFound = adapt(strikes, place, kind, role, Objects.requireNonNull(fault));
+                if (isFound) {
+                    held.add(strikes.get(place));
+                }
             }
-            Strike strike = strikes.get(place);
-            // Only the first goes to the leader.
-            boolean fits =
-                    alike.contains(strike.fault())
-                            && (held.isEmpty() || !strike.fault().aimsAtTheLeader());
-            if (strike.moment() == null
-                    && strike.course() == null
-                    && (fits || mayReplace(strike.fault(), fault))) {
-                strikes.set(place, fits ? strike : strike.withFault(fault));
-                held.add(strike);
-            }
-            place++;
         }
         return held;
+    }
+
+    /// Makes the strike at this place cause the disruption, if need be with the other fault. Returns whether that is possible.
+    private boolean adapt(List<Strike> strikes, int place, Kind kind, Role role, Fault fault) {
+        Strike strike = strikes.get(place);
+        if (strike.moment() != null || strike.course() != null) {
+            return false;
+        }
+        if (disruptions.canCause(kind, role, strike.fault())) {
+            return true;
+        }
+        boolean replaces = mayReplace(strike.fault(), fault);
+        if (replaces) {
+            strikes.set(place, strike.withFault(fault));
+        }
+        return replaces;
     }
 
     private Strike drawLastStrike(Fault fault, List<Strike> strikes) {
@@ -226,14 +233,15 @@ public final class ProbePlanner {
                         .allMatch(entry -> entry.includes(other.kind(), other.variant()));
     }
 
-    /// One strike isolates the leader, and another a follower. If the leader is unknown, each node gets one. Where a cut can do that,
-    /// one pause is enough.
-    private int countHeldStrikes(Kind kind, Fault fault) {
-        boolean cutsFollower =
-                selectFault(Kind.CUT).filter(cut -> !cut.aimsAtTheLeader()).isPresent();
-        if (!kind.isolates() || fault.aimsAtTheLeader() || (kind == Kind.PAUSE && cutsFollower)) {
-            return 1;
+    /// Lists the roles of the nodes that held strikes must hit. If the leader is unknown, each node gets one. A follower needs no
+    /// pause if it can be cut off.
+    private List<Role> listRoles(Kind kind) {
+        if (!kind.isolates()
+                || (kind == Kind.PAUSE && selectFault(Premise.CUTS_FOLLOWER).isPresent())) {
+            return List.of(Role.LEADER);
         }
-        return knowsLeader() ? 2 : services.clientNodes().size();
+        return knowsLeader()
+                ? List.of(Role.LEADER, Role.FOLLOWER)
+                : Collections.nCopies(services.clientNodes().size(), Role.FOLLOWER);
     }
 }

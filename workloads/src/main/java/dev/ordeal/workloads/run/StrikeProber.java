@@ -5,10 +5,17 @@ import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Strike;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// Gives strikes their probes. The defaults are those of a plan without any.
 interface StrikeProber {
     StrikeProber NONE = new StrikeProber() {};
+
+    /// Completes when a strike that is due may choose its nodes. A held one first waits for the previous probe, which may have changed
+    /// the leader.
+    default CompletableFuture<Void> awaitTurn(Strike strike) {
+        return CompletableFuture.completedFuture(null);
+    }
 
     /// Returns the course that a strike takes in place of the drawn one.
     default Course aim(Strike strike, Course drawn, Optional<NodeId> leader) {

@@ -35,6 +35,9 @@ final class StrikeProbes implements StrikeProber {
     /// A failover is slow from this length on. The following strikes then wait until the cluster answers, as they do in real time.
     private static final long SLOW_NANOS = 4_000_000_000L;
 
+    /// A follower stays isolated at most this much longer than a failover has taken.
+    private static final long MAX_EXTRA_NANOS = 10_000_000_000L;
+
     private final RunSpec spec;
     private final Cluster cluster;
     private final Recorder recorder;
@@ -66,7 +69,7 @@ final class StrikeProbes implements StrikeProber {
     /// Whether nobody takes over from the leader, so that only followers are worth isolating for long.
     private boolean hasFixedLeader;
 
-    /// Whether the other nodes do not even serve without a follower.
+    /// Whether the cluster has stopped serving when just one follower was isolated.
     private boolean needsEveryNode;
 
     StrikeProbes(
@@ -126,6 +129,21 @@ final class StrikeProbes implements StrikeProber {
         return plan.heldStrikes().contains(strike.id());
     }
 
+    @Override
+    public CompletableFuture<Void> awaitTurn(Strike strike) {
+        return isHeld(strike)
+                ? recovery.delayStrikesUntil(awaitKeys(current).thenAccept(keys -> {}), load)
+                : completedFuture(null);
+    }
+
+    /// Completes with the keys that are prepared when this probe has ended.
+    private CompletableFuture<Optional<ProbeKeys>> awaitKeys(CompletableFuture<Void> probe) {
+        return probe.isDone()
+                ? nextKeys
+                : probe.runAfterEither(load.waitFor(Reach.FAILOVER_NANOS), () -> {})
+                        .thenCompose(free -> nextKeys);
+    }
+
     /// Aims the held strikes of a kind at the leader and at a follower in turn. If the leader is unknown, all nodes take turns,
     /// beginning with the one that has last acknowledged a change.
     @Override
@@ -134,15 +152,17 @@ final class StrikeProbes implements StrikeProber {
             return drawn;
         }
         String kind = strike.fault().kind();
+        NodeId likelyLeader = leader.filter(named -> knowsLeader).orElse(calls.nodes().getFirst());
+        boolean canHitLeader =
+                disruptions.aimAt(likelyLeader, strike.fault(), leader, 0).isPresent();
         boolean hitsLeader =
                 strike.fault().aimsAtTheLeader()
-                        || (!hasFixedLeader && !kindsAtLeader.contains(kind));
+                        || (!hasFixedLeader && canHitLeader && !kindsAtLeader.contains(kind));
         if (hitsLeader) {
             kindsAtLeader.add(kind);
         } else {
             kindsAtLeader.remove(kind);
         }
-        NodeId likelyLeader = leader.filter(named -> knowsLeader).orElse(calls.nodes().getFirst());
         boolean hasRoles = knowsLeader || hasFixedLeader;
         NodeId victim =
                 calls.nodes().stream()
@@ -189,9 +209,7 @@ final class StrikeProbes implements StrikeProber {
 
         CompletableFuture<Void> takeKeys() {
             CompletableFuture<Void> taken =
-                    previous.runAfterEither(load.waitFor(Reach.FAILOVER_NANOS), () -> {})
-                            .thenCompose(free -> nextKeys)
-                            .thenAccept(prepared -> keys = prepared.orElse(null));
+                    awaitKeys(previous).thenAccept(prepared -> keys = prepared.orElse(null));
             return recovery.delayStrikesUntil(taken, load);
         }
 
@@ -282,10 +300,10 @@ final class StrikeProbes implements StrikeProber {
     /// Runs an [IsolationProbe], and keeps a held strike in force until that is done.
     private final class Isolation extends Attached {
         private final CompletableFuture<Void> lifted = new CompletableFuture<>();
+        private final long plannedNanos;
         private @Nullable IsolationProbe probe;
         private boolean hitsLeader;
         private long inForceNanos;
-        private final long plannedNanos;
 
         Isolation(Strike strike, Disruption disruption) {
             super(strike, disruption);
@@ -330,7 +348,10 @@ final class StrikeProbes implements StrikeProber {
                     awaitsLateRound()
                             ? Math.max(
                                     lateNanos,
-                                    Math.max(IsolationProbe.ANSWER_NANOS, 2 * failoverNanos))
+                                    Math.max(
+                                            IsolationProbe.ANSWER_NANOS,
+                                            failoverNanos
+                                                    + Math.min(failoverNanos, MAX_EXTRA_NANOS)))
                             : lateNanos);
         }
 
@@ -341,8 +362,7 @@ final class StrikeProbes implements StrikeProber {
         private void noteFailover() {
             long tookNanos = load.nanos() - inForceNanos;
             if (isHeld && plan.awaitsFailover()) {
-                failoverNanos =
-                        Math.max(failoverNanos, Math.min(tookNanos, Reach.FAILOVER_NANOS / 4));
+                failoverNanos = Math.max(failoverNanos, tookNanos);
                 if (tookNanos > SLOW_NANOS) {
                     recovery.awaitAnswersBetweenStrikes();
                 }

@@ -239,6 +239,7 @@ final class Strikes {
                         ? wait.awaitIfSlow(load)
                         : CompletableFuture.<Void>completedFuture(null))
                 .thenCompose(answered -> awaitTurn(strike, due(strike, originNanos, before), wait))
+                .thenCompose(due -> prober.awaitTurn(strike))
                 .thenCompose(due -> load.isOver() ? completedFuture(0L) : makeWithRetries(strike))
                 .thenCompose(took -> oneByOne(strikes, originNanos, new Lifted(strike, took)));
     }
@@ -445,7 +446,7 @@ final class Strikes {
         return ready.thenCompose(due ->
                         waits && load.isOver()
                                 ? skip(strike, LOAD_OVER)
-                                : injectSteps(strike, course, leader, probe))
+                                : injectSteps(strike, course, waits ? null : leader, probe))
                 .thenCompose(took -> probe.runAfterLift().thenApply(done -> took));
     }
 
