@@ -27,6 +27,9 @@ import java.util.function.UnaryOperator;
 
 /// One run of the [MutantStore], planned, extended and judged as by `ordeal run --cluster sim`.
 record MutantRun(Mutant mutant, String workload, String faults, Setting setting, long seed) {
+    /// Only the verdict matters here, and minimizing the evidence would take most of the time.
+    private static final Bounds BOUNDS = Bounds.defaults().withExplainTime(Duration.ZERO);
+
     /// The defaults, and what an honest user may have in their place.
     enum Setting {
         DEFAULTS,
@@ -96,7 +99,7 @@ record MutantRun(Mutant mutant, String workload, String faults, Setting setting,
         Scenario plan = change.apply(plan());
         for (int attempt = 0; ; attempt++) {
             RunRecord record = record(plan);
-            Judgement judgement = new Judge().judge(record, Bounds.defaults());
+            Judgement judgement = new Judge().judge(record, BOUNDS);
             Optional<Extension> extension =
                     judgement.verdict() instanceof Verdict.Undecided
                                     && plan.plan().requests().mayAddStrikes()
