@@ -25,14 +25,15 @@ final class ReadVersions {
         }
     }
 
-    /// Finds the version that the key had when it had the expected value; empty if that is unknown, or is its version again.
-    synchronized Optional<Object> findOld(Operation cas, @Nullable Object current) {
+    /// Finds the version at which the key held the value that the compare-and-set expects. It is empty if this client never read
+    /// that value, or if that version is the current one.
+    synchronized Optional<Object> findOld(Operation cas, @Nullable Object currentVersion) {
         Object old =
                 cas.expected() == null
                         ? 0
                         : versions.get(
                                 new Read(cas.requiredKey(), new Result.Value(cas.expected())));
         return Optional.ofNullable(old)
-                .filter(version -> !Variables.text(version).equals(Variables.text(current)));
+                .filter(version -> !Variables.text(version).equals(Variables.text(currentVersion)));
     }
 }

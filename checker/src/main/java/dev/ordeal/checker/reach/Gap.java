@@ -34,6 +34,9 @@ public sealed interface Gap {
     }
 
     /// The strikes of a fault worked at first, but the last ones had no effect.
+    ///
+    /// @param duds how many strikes at the end had no effect
+    /// @param probe what the check of a strike's effect found instead, in words for the user
     record StrikesStoppedWorking(RequestedFault fault, int duds, String probe) implements Gap {}
 
     /// No strike of a kind took effect, in a plan that does not say which faults the user has requested.

@@ -65,7 +65,7 @@ final class Opportunities {
                             firstAnswerNanos.put(group, answers.list().getFirst().toNanos()));
         }
         if (!probing.mistakes().isEmpty()) {
-            long firstTellingReadNanos =
+            long freshReadsFromNanos =
                     probing.readsMayLag() && !probing.mistakes().contains(Mistake.ID_GIVEN_TWICE)
                             ? history.enteredNanos(RunPhase.FINAL)
                             : Long.MIN_VALUE;
@@ -76,8 +76,7 @@ final class Opportunities {
                     key ->
                             countOn(
                                     key,
-                                    new OutageOpportunities(
-                                            key, firstTellingReadNanos, isLoading)));
+                                    new OutageOpportunities(key, freshReadsFromNanos, isLoading)));
         }
     }
 
@@ -212,10 +211,10 @@ final class Opportunities {
                     probing.premises().contains(premise) && !FreshKeyEvents.hasFailed(history);
             case FAILS_OVER ->
                     probing.premises().contains(premise)
-                            && mayServeWithout(
+                            && isExpectedToServeDuring(
                                     isolations.stream().filter(Outage::hitsLeader).toList());
             case MAJORITY_WRITES ->
-                    mayServeWithout(
+                    isExpectedToServeDuring(
                             isolations.stream().filter(outage -> !outage.hitsLeader()).toList());
             case CAN_SPARE_NODE -> canSpareNode;
             case CLIENTS_STAY -> !hasBypassedNode;
@@ -223,13 +222,13 @@ final class Opportunities {
         };
     }
 
-    /// Whether the system must be expected to serve during such isolations: it has declared that, has done so, or has not yet been
-    /// given the time for it by a run that could.
-    private boolean mayServeWithout(List<Outage> outages) {
+    /// Whether the other nodes are expected to serve during these isolations. They are if the system declares that it elects, or if
+    /// they have served during one. In a run that waits for failovers, they also are until one such wait has timed out.
+    private boolean isExpectedToServeDuring(List<Outage> outages) {
         return probing.elects()
                 || outages.stream().anyMatch(Outage::didOthersWrite)
                 || (probing.awaitsFailover()
-                        && outages.stream().noneMatch(Outage::outlastedFailover));
+                        && outages.stream().noneMatch(Outage::didFailoverTimeOut));
     }
 
     /// Says why a required mistake has had no opportunity.
@@ -242,7 +241,7 @@ final class Opportunities {
                 isolations.stream()
                         .anyMatch(outage ->
                                 outage.didOthersWrite() && (outage.hitsLeader() || !needsLeader));
-        if (!didOthersWrite && isolations.stream().anyMatch(Outage::outlastedFailover)) {
+        if (!didOthersWrite && isolations.stream().anyMatch(Outage::didFailoverTimeOut)) {
             return Gap.NoOpportunity.Reason.NO_FAILOVER;
         }
         return probing.awaitsFailover()

@@ -24,8 +24,8 @@ record Outage(
         return othersWroteNanos < endedNanos;
     }
 
-    /// Whether it lasted for as long as a run waits for a failover, and the other nodes acknowledged no change.
-    boolean outlastedFailover() {
+    /// Whether the run gave up waiting for a failover: the other nodes acknowledged no change within the time limit.
+    boolean didFailoverTimeOut() {
         return !didOthersWrite() && endedNanos - inForceNanos >= Reach.UNDECLARED_FAILOVER_NANOS;
     }
 }

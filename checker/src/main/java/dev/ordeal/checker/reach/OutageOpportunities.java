@@ -5,9 +5,12 @@ import java.util.Set;
 
 /// Decides whether an operation on one key was an opportunity during an [Outage].
 ///
-/// @param firstTellingReadNanos earlier reads may lag, and so cannot show that a change was lost
+/// A `place` or a `change` is an index into the operations on the key.
+///
+/// @param freshReadsFromNanos the time in the run from which reads must be up to date. An earlier read may lag, and so cannot
+///     show that a change was lost
 /// @param awaitsFinalReads whether the load is still going on, so that every key will be read again
-record OutageOpportunities(KeyCalls key, long firstTellingReadNanos, boolean awaitsFinalReads) {
+record OutageOpportunities(KeyCalls key, long freshReadsFromNanos, boolean awaitsFinalReads) {
     /// An isolated node has had the time to answer a request if the isolation lasted so long after it.
     static final long ANSWER_NANOS = 500_000_000L;
 
@@ -72,7 +75,7 @@ record OutageOpportunities(KeyCalls key, long firstTellingReadNanos, boolean awa
     /// change, or be able to explain its absence.
     private boolean isReadBack(int change, Outage outage, long afterNanos) {
         long earliestNanos =
-                Math.max(firstTellingReadNanos, Math.max(afterNanos, key.call(change).toNanos()));
+                Math.max(freshReadsFromNanos, Math.max(afterNanos, key.call(change).toNanos()));
         for (int place = change + 1; place < key.size(); place++) {
             Call call = key.call(place);
             boolean isAtIsolatedNode =
@@ -81,13 +84,13 @@ record OutageOpportunities(KeyCalls key, long firstTellingReadNanos, boolean awa
                     && key.isOk(place)
                     && call.fromNanos() > earliestNanos
                     && !isAtIsolatedNode) {
-                return !isDoubtfulBefore(change);
+                return !mayEarlierOperationHide(change);
             }
             if (key.mayOverwrite(place) || isAmbiguous(place)) {
                 return false;
             }
         }
-        return awaitsFinalReads && !isDoubtfulBefore(change);
+        return awaitsFinalReads && !mayEarlierOperationHide(change);
     }
 
     private boolean isAmbiguous(int place) {
@@ -95,7 +98,7 @@ record OutageOpportunities(KeyCalls key, long firstTellingReadNanos, boolean awa
     }
 
     /// Whether an earlier operation may have taken effect after this change, and so hide its loss.
-    private boolean isDoubtfulBefore(int change) {
+    private boolean mayEarlierOperationHide(int change) {
         long beganNanos = key.call(change).fromNanos();
         for (int place = change - 1; place >= 0; place--) {
             if (isAmbiguous(place)) {

@@ -2,7 +2,7 @@ package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.api.Internal;
 
-/// Something without which a run cannot test a [Mistake]. The plan decides most of them, and the [Goal] lists those that hold. The
+/// A precondition for testing a [Mistake], which is a class of bugs. The plan decides most of them, and the [Goal] lists those that hold. The
 /// record decides the others. Records store the names of the constants.
 @Internal
 public enum Premise {
@@ -33,10 +33,10 @@ public enum Premise {
     /// The system elects, or the other nodes have acknowledged a change while one was isolated.
     MAJORITY_WRITES("the other nodes acknowledged no write while one was isolated"),
 
-    /// No node is gone for good, or so few that the rest still have a majority without one more.
+    /// If one more node is isolated, a majority remains, although some nodes may have been lost for good.
     CAN_SPARE_NODE("too few nodes were left after others had been lost for good"),
 
-    /// No client has got its answer from another node while its own was cut off.
+    /// The clients of a node that was cut off did not fail over to another node.
     CLIENTS_STAY("the clients of an isolated node got their answers from other nodes"),
 
     /// Probes may use keys that the load never overwrites.

@@ -21,7 +21,8 @@ public record TestedMistake(Mistake mistake, long opportunities, @Nullable Premi
         return isRequired() && opportunities == 0;
     }
 
-    /// Whether the user's faults and nodes let one expect a test that the run could not make. The verdict then says so.
+    /// Whether the run could not test this mistake although the requested faults and nodes would allow it. The verdict mentions
+    /// such mistakes.
     public boolean isLeftOut() {
         return opportunities == 0 && unmet != null && !unmet.isUsersChoice();
     }

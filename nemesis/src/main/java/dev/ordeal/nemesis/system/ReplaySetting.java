@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// One way in which the run of a stored plan differs from that of a new plan, which has none of these settings. The reader of plans
-/// adds them, so that a plan keeps running as it did when it was made.
+/// A switch that restores one behaviour of an earlier release. The reader of plans turns these on for an old plan, so that it keeps
+/// running as it did when it was made. A new plan has none.
 ///
 /// Plans store the names of the constants. Never rename or remove one.
 @Internal

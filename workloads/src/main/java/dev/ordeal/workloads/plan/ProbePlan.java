@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /// @param sendsProbes false for the tries of a search and a swarm, and for the plans of earlier releases
 /// @param probesFreshKeys whether probes may use keys beyond those of the load
 /// @param awaitsFailover false if the user has set the pace, so that no strike may last longer than planned
-/// @param heldStrikes the ids of the strikes that wait for their probe. One that isolates a node is aimed at the leader, and lasts
-///     until the other nodes serve
+/// @param heldStrikes the ids of the strikes that are not healed before their probe has finished. If such a strike isolates a node,
+///     it is aimed at the leader, and lasts until the other nodes serve
 public record ProbePlan(
         boolean sendsProbes,
         boolean probesFreshKeys,

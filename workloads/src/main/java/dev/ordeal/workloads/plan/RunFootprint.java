@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Estimates what a run needs until its reports are written, without drawing its plan. The figures for the heap are about twice
-/// the measured live data, because arrays grow by copying and the collector needs room. docs/reference/running.md states the
-/// figures.
+/// Estimates the heap and the disk space that a run needs until its reports are written, without generating its plan. The figures
+/// for the heap are about twice the measured live data, because arrays grow by copying and the collector needs room.
+/// docs/reference/running.md states the figures.
 ///
 /// @param claim the consistency level that replaces the system's own; empty if none does
 /// @param hasFixedKeys whether the user forbids keys to retire

@@ -161,7 +161,7 @@ final class Arrivals {
         }
         Optional<ClientSlot> free =
                 clients.free(arrival.slot(), arrival.operation())
-                        .or(() -> clients.pool.spare(arrival.slot(), arrival.operation()));
+                        .or(() -> clients.pool.selectSpare(arrival.slot(), arrival.operation()));
         if (free.isEmpty() && mayWait) {
             return false;
         }

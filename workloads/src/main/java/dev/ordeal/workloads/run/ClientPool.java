@@ -149,9 +149,9 @@ final class ClientPool implements AutoCloseable {
         return regular >= 2 * nodes.size() && spec.onlyReads(client, nodes.size());
     }
 
-    /// Selects a spare client, if possible at the node of the preferred client. A node that has just refused a client gets
-    /// no further ones, because each would only open another connection.
-    Optional<ClientSlot> spare(int preferred, Operation operation) {
+    /// Selects one of the clients that are kept in reserve for when the planned ones are busy, if possible at the node of the
+    /// preferred client. A node at which a client has just failed to connect gets none, because each would only open another connection.
+    Optional<ClientSlot> selectSpare(int preferred, Operation operation) {
         for (int i = 0; regular < shared && i < nodes.size(); i++) {
             int place = (preferred + i) % nodes.size();
             for (int client = place;

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// As much of the history so far as the [Overtime] needs to see which nodes have answered when: all events of the faults, and the
-/// operations without their results.
+/// A small copy of the history so far, from which the runner decides whether to [extend the load][Overtime]. It has all events of
+/// the faults, and the node, times and outcome of operations, but not the values that they returned.
 ///
 /// It is evaluated while the load runs, so it must stay small. Of a long plan it keeps an even sample of the operations of each
 /// node and kind. That only decides whether to strike again; the verdict is that of the whole history.

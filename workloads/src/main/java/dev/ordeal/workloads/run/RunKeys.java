@@ -142,8 +142,8 @@ final class RunKeys {
         return new ProbeKey(key, spec.workload().openings(key));
     }
 
-    /// Has the keys of a probe's operation read at the end, unless they are linearizable registers. Probes read those back at once, so
-    /// that a store whose keys expire is not accused of losing them.
+    /// Adds the keys of a probe's operation to the final reads. Linearizable registers are left out: any read of one must be up to
+    /// date, so the probe reads it back at once, before it can expire in a store whose keys have a time to live.
     void noteProbed(Operation operation) {
         if (!isReadBackAtOnce()) {
             requireFinalRead(operation);

@@ -58,7 +58,7 @@ final class SetupCalls {
         patienceNanos = spec.cluster().healing().toNanos();
     }
 
-    /// Leaves the operations of `steps` out of the history. Call it while none is open.
+    /// Runs the given steps without recording their operations in the history. Call it only while no operation is in flight.
     <T> CompletableFuture<T> outsideHistory(Supplier<CompletableFuture<T>> steps) {
         isHidden = true;
         recorder.stopRecordingOperations();

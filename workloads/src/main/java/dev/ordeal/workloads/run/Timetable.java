@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// The part of every [Load] that the plan lists with times: its arrivals and its strikes. It also records the beginning and the end
-/// of the load.
+/// Starts the operations and the strikes of a plan at their planned times, for every kind of [Load]. It also records the beginning
+/// and the end of the load.
 final class Timetable {
     private final Scenario scenario;
     private final Cluster cluster;

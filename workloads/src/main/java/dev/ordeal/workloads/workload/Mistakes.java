@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 /// The [mistakes][Mistake] that a workload exists to catch, and its probe before the load. A workload of the user has neither.
 @Internal
 public final class Mistakes {
-    /// What a built-in workload says about its mistakes. `MutantsTest` demands a mutant for each.
+    /// Implemented by a built-in workload to list the classes of bugs that its checks detect in a system. `MutantsTest` demands a
+    /// mutant for each.
     interface Named {
         /// The mistakes that these checks exist to catch.
         ///
