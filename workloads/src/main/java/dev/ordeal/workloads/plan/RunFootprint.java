@@ -40,6 +40,8 @@ public record RunFootprint(
     /// For each pair of operations on a key that never retires, if each read returns all that was added to it.
     private static final Bytes GROWING_READS = new Bytes(3, 1, 0.75);
 
+    /// What one operation, or a whole run, needs.
+    ///
     /// @param disk for the plan, the history and the nodes' records, but not their logs and data
     /// @param values the part of the heap that the distinct keys and values of the history take
     public record Bytes(double heap, double disk, double values) {
