@@ -30,6 +30,8 @@ typedef struct {
     struct sockaddr_in addr;
     int next, match, in_flight;
     long asked_at;
+    int sent_index, stored_bytes;  // Which snapshot it is getting, and how much of that it has.
+    bool awaits_chunk_reply;
 } Peer;
 
 static Role role;
@@ -40,6 +42,9 @@ static struct {
 } meta;
 static State state;  // Everything up to state.index is applied.
 static State snapshot;
+static struct {
+    int fd, index, size;  // Of the file with the chunks so far. It is open if fd is not 0.
+} incoming;
 static Entry ring[RING_SIZE];  // The entries after base_index, up to last_index.
 static int base_index, base_term, last_index, synced;
 static Entry unwritten[RING_SIZE];
@@ -74,7 +79,7 @@ static unsigned checksum(unsigned sum, const Entry *e) {
     return sum;
 }
 
-// ---- Disk: meta, snapshot and wal. A record of the wal replaces those with the same or a higher index.
+// ---- Disk: meta, snapshot, incoming and wal. A record of the wal replaces those with the same or a higher index.
 
 static void write_all(int fd, const void *bytes, int size) {
     if (write(fd, bytes, size) != size) panic("cannot write: %m\n");
@@ -102,7 +107,8 @@ static int read_file(const char *name, void *bytes, int capacity) {
 }
 
 static void save_meta(void) { replace_file("meta", &meta, sizeof meta); }
-static void save_snapshot(void) { replace_file("snapshot", &snapshot, sizeof snapshot); }
+static int size_of(const State *s) { return offsetof(State, items) + s->count * sizeof *s->items; }
+static void save_snapshot(void) { replace_file("snapshot", &snapshot, size_of(&snapshot)); }
 
 // The first record of the wal only names the base.
 static void rewrite_wal(void) {
@@ -151,6 +157,11 @@ static void recover(void) {
     static Entry records[4 * RING_SIZE];
     read_file("meta", &meta, sizeof meta);
     read_file("snapshot", &snapshot, sizeof snapshot);
+    // BUG partial-snapshot
+    static State partial;
+    if (bug_enabled("partial-snapshot") && read_file("incoming", &partial, sizeof partial) && partial.index > snapshot.index)
+        snapshot = partial, save_snapshot();
+    // END
     int size = read_file("wal", records, sizeof records), count = size / sizeof(Entry);
     // BUG torn-record
     if (bug_enabled("torn-record") && size % sizeof(Entry) >= offsetof(Entry, op))
@@ -194,7 +205,8 @@ static void send_to_peer(int p, Message *m, int body) {
     m->from = self, m->term = meta.term;
     bool asks = m->kind == REQUEST_VOTE || m->kind == APPEND || m->kind == SNAPSHOT;
     if (uses_pools && asks) return enqueue(take_from_pool(&peers[p]), m, body);
-    if (uses_pools && (m->kind == VOTE || m->kind == APPEND_REPLY)) return enqueue(request_connection, m, body);
+    if (uses_pools && (m->kind == VOTE || m->kind == APPEND_REPLY || m->kind == SNAPSHOT_REPLY))
+        return enqueue(request_connection, m, body);
     Connection *c = &peers[p].out;
     if (peers[p].asked_at && now - peers[p].asked_at > REDIAL_MS) disconnect(c), peers[p].asked_at = 0;
     if (!c->open) dial(c, peers[p].addr);
@@ -229,6 +241,7 @@ static void count_vote(int from) {
     log_line("leads in term %d\n", meta.term);
     role = LEADER, leader = self, heartbeat_at = now;
     EACH_PEER(p) peers[p].next = last_index + 1, peers[p].match = peers[p].in_flight = 0;
+    EACH_PEER(p) peers[p].sent_index = 0, peers[p].awaits_chunk_reply = 0;
     append((Entry){.index = last_index + 1, .term = meta.term, .op = NOOP});
 }
 
@@ -273,13 +286,62 @@ static void on_append(Message *m, Message *reply) {
     reply->ok = 1, reply->index = end;
 }
 
+static void install_incoming(void) {
+    log_line("installs a snapshot at %d\n", incoming.index);
+    bool syncs = 1;
+    // BUG unsynced-snapshot
+    if (bug_enabled("unsynced-snapshot")) syncs = 0;
+    // END
+    if (syncs) sync_file(incoming.fd);
+    close(incoming.fd), incoming.fd = 0;
+    if (rename("incoming", "snapshot")) panic("cannot rename: %m\n");
+    sync_file(data_dir);
+    memset(&snapshot, 0, sizeof snapshot);
+    read_file("snapshot", &snapshot, sizeof snapshot);
+    state = snapshot;
+    drop_log_before_snapshot();
+    rewrite_wal();
+}
+
+// Takes a chunk of the snapshot at m->index. The reply to the last one is that to an append; the others say where to go on.
 static void on_snapshot(Message *m, Message *reply) {
-    if (m->state.index > state.index) {
-        log_line("installs a snapshot at %d\n", m->state.index);
-        state = m->state;
-        store_snapshot();
+    reply->index = m->index;
+    if (m->index > state.index) {
+        // BUG chunk-after-restart
+        if (bug_enabled("chunk-after-restart") && m->chunk.offset && !incoming.index)
+            panic("got a chunk at byte %d, but needs byte 0\n", m->chunk.offset);
+        // END
+        if (!incoming.fd || incoming.index != m->index) {
+            if (incoming.fd) close(incoming.fd);
+            incoming.fd = open("incoming", O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
+            incoming.index = m->index, incoming.size = 0;
+        }
+        if (m->chunk.offset == incoming.size) write_all(incoming.fd, m->chunk.bytes, m->count), incoming.size += m->count;
+        if (incoming.size < m->chunk.total) {
+            reply->kind = SNAPSHOT_REPLY, reply->count = incoming.size;
+            return;
+        }
+        install_incoming();
     }
-    reply->ok = 1, reply->index = m->state.index;
+    reply->ok = 1;
+}
+
+static void on_chunk_stored(Message *m) {
+    Peer *p = &peers[m->from];
+    if (m->index != p->sent_index || m->count == p->stored_bytes) return;  // The chunk was sent twice.
+    p->stored_bytes = m->count, p->awaits_chunk_reply = 0;
+}
+
+// One chunk is on its way at a time. A newer snapshot begins the transfer anew.
+static void send_chunk(int to, Message *m) {
+    Peer *p = &peers[to];
+    if (p->sent_index != snapshot.index) p->sent_index = snapshot.index, p->stored_bytes = 0;
+    m->kind = SNAPSHOT, m->index = snapshot.index;
+    m->chunk.offset = p->stored_bytes, m->chunk.total = size_of(&snapshot);
+    m->count = min(CHUNK_SIZE, m->chunk.total - m->chunk.offset);
+    memcpy(m->chunk.bytes, (char *)&snapshot + m->chunk.offset, m->count);
+    send_to_peer(to, m, sizeof m->chunk);
+    p->awaits_chunk_reply = 1;
 }
 
 static void on_appended(Message *m) {
@@ -291,6 +353,7 @@ static void on_appended(Message *m) {
         // END
     }
     if (p->in_flight) p->in_flight--;
+    if (m->ok && m->index >= p->sent_index) p->sent_index = p->stored_bytes = p->awaits_chunk_reply = 0;
     if (m->ok && m->index > p->match) p->match = min(m->index, last_index);
     // BUG acks-all
     if (bug_enabled("acks-all") && m->ok) p->match = last_index;
@@ -307,21 +370,25 @@ static void replicate(void) {
         Peer *p = &peers[i];
         if (heartbeat_due) p->in_flight = min(p->in_flight, MAX_IN_FLIGHT - 1);
         bool has_room = p->in_flight < MAX_IN_FLIGHT;
-        if (!broadcast && !(has_room && p->next <= last_index)) continue;
         Message m = {.kind = APPEND,
                      .index = p->next - 1,
                      .index_term = term_at(p->next - 1),
                      .commit = commit,
                      .round = round_sent};
         if (p->next <= base_index) {
-            if (!has_room) continue;
-            m.kind = SNAPSHOT, m.state = snapshot, p->next = base_index + 1;
-            send_to_peer(i, &m, sizeof snapshot);
-        } else {
-            while (has_room && m.count < MAX_BATCH && p->next <= last_index)
-                m.entries[m.count++] = LOG(p->next), p->next++;
-            send_to_peer(i, &m, m.count * sizeof(Entry));
+            // BUG stuck-transfer
+            if (bug_enabled("stuck-transfer") && p->awaits_chunk_reply && p->stored_bytes) {
+                m.index = base_index, m.index_term = base_term;
+                if (heartbeat_due) send_to_peer(i, &m, 0);
+                continue;
+            }
+            // END
+            if (heartbeat_due || !p->awaits_chunk_reply) send_chunk(i, &m);
+            continue;
         }
+        if (!broadcast && !(has_room && p->next <= last_index)) continue;
+        while (has_room && m.count < MAX_BATCH && p->next <= last_index) m.entries[m.count++] = LOG(p->next), p->next++;
+        send_to_peer(i, &m, m.count * sizeof(Entry));
         p->in_flight++;
     }
 }
@@ -420,6 +487,7 @@ static void on_message(Message *m) {
     if (m->kind == REQUEST_VOTE) send_to_peer(m->from, &(Message){.kind = VOTE, .ok = granted}, 0);
     if (m->kind == VOTE && current && role == CANDIDATE && m->ok) count_vote(m->from);
     if (m->kind == APPEND_REPLY && current && role == LEADER) on_appended(m);
+    if (m->kind == SNAPSHOT_REPLY && current && role == LEADER) on_chunk_stored(m);
     if (m->kind != APPEND && m->kind != SNAPSHOT) return;
     Message reply = {.kind = APPEND_REPLY};
     if (current) {

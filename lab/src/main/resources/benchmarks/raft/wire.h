@@ -15,9 +15,9 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { TEXT_SIZE = 16, MAX_KEYS = 64, MAX_BATCH = 8, BUFFER_SIZE = 32768 };
+enum { TEXT_SIZE = 16, MAX_KEYS = 512, MAX_BATCH = 8, CHUNK_SIZE = 256, BUFFER_SIZE = 32768 };
 typedef enum { NOOP, READ, WRITE, CAS } Op;
-typedef enum { REQUEST_VOTE = 1, VOTE, APPEND, APPEND_REPLY, SNAPSHOT, REQUEST, ANSWER } MessageKind;
+typedef enum { REQUEST_VOTE = 1, VOTE, APPEND, APPEND_REPLY, SNAPSHOT, REQUEST, ANSWER, SNAPSHOT_REPLY } MessageKind;
 typedef enum { DONE, MISMATCH, REFUSED } Outcome;
 
 // Keys and values are kept as the JSON text that the client got. An empty value is absent.
@@ -44,7 +44,10 @@ typedef struct {
     Caller caller;
     union {
         Entry entries[MAX_BATCH];
-        State state;
+        struct {
+            int offset, total;  // In the bytes of a State. `count` of them follow.
+            char bytes[CHUNK_SIZE];
+        } chunk;
     };
 } Message;
 enum { HEADER_SIZE = offsetof(Message, entries) };

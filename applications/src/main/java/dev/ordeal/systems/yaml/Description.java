@@ -72,6 +72,10 @@ final class Description {
     final OutsideServices outside;
     final LoadDescription load;
     final LogRules logRules;
+
+    /// The rules for the lines that show the transfer of a snapshot.
+    final List<String> transferLines;
+
     final Promises promises;
     final Failover failover;
     final RunKeys run;
@@ -182,7 +186,10 @@ final class Description {
         outside = OutsideSection.read(all, services);
 
         load = new LoadDescription(all, here, clientServices(), needsClient);
-        logRules = all.section("log").map(Description::logRules).orElse(LogRules.USUAL);
+        Optional<Section> log = all.section("log");
+        logRules = log.map(Description::logRules).orElse(LogRules.USUAL);
+        transferLines = log.map(Description::transferLines).orElse(List.of());
+        log.ifPresent(Section::nothingElse);
         checks = new ChecksSection(all, here, load, outside);
         image =
                 all.section("docker")
@@ -405,7 +412,16 @@ final class Description {
                 log.problem(key, "log." + key + ": " + e.getMessage());
             }
         }
-        log.nothingElse();
+        return rules;
+    }
+
+    private static List<String> transferLines(Section log) {
+        List<String> rules = log.optionalTexts("transfers").orElse(List.of());
+        try {
+            rules.forEach(LogRules::pattern);
+        } catch (IllegalArgumentException e) {
+            log.problem("transfers", "log.transfers: " + e.getMessage());
+        }
         return rules;
     }
 }

@@ -80,6 +80,7 @@ final class KeyExamples {
             log.failures: ["checksum mismatch"]
             log.allowed: ["connection refused"]
             log.expected: ["recovered from the snapshot"]
+            log.transfers: ["installed a snapshot"]
             bootstrap: {args: [-bootstrap]}
             join: {http: "POST /join?id={id}"}
             formation.http: "POST /join?id={id}"

@@ -7,6 +7,7 @@ import static dev.ordeal.nemesis.system.LogInvariant.Rule.ONE_VALUE;
 
 import dev.ordeal.nemesis.Closest;
 import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.KillForGood;
 import dev.ordeal.nemesis.fault.OutsideFault;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.LogInvariant;
@@ -54,6 +55,7 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
                     narrower.add(fault.kind() + ":" + fault.variant());
                 });
         kinds.addAll(ownFaults);
+        narrower.add(KillForGood.NAME);
         String[] parts = name.split(":", 2);
         boolean isAtService =
                 parts.length > 1

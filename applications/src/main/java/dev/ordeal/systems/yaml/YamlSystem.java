@@ -381,6 +381,11 @@ class YamlSystem extends DescribedSystem
     }
 
     @Override
+    public List<String> transferLines() {
+        return description.transferLines;
+    }
+
+    @Override
     public boolean takesMoreNodes() {
         return templates().anyMatch(LaunchTemplate::tellsPeers)
                 || (description.formation != null && description.formation.joinsInTurn());

@@ -164,6 +164,7 @@ public abstract class ClusterContract extends NodeLifeContract {
     /// The fault chooses its nodes; the cluster does not.
     private static String verb(Fault fault) {
         return Set.of("network", "membership", "disk").contains(fault.kind())
+                        || fault.needs().contains(Control.NO_ROUTE)
                 ? fault.toString()
                 : fault.kind();
     }
@@ -193,6 +194,9 @@ public abstract class ClusterContract extends NodeLifeContract {
         if (disks()) {
             controls.addAll(
                     Set.of(Control.POWER, Control.FILL_DISK, Control.FAIL_SYNC, Control.SLOW_DISK));
+        }
+        if (troubles().contains(Impairment.LOSSY)) {
+            controls.add(Control.NO_ROUTE);
         }
         for (Impairment impairment : troubles()) {
             controls.addAll(new Network(impairment).needs());

@@ -129,7 +129,8 @@ final class ContainerLinksIT {
     void delayedPacketsArriveLate(String address) throws IOException {
         long delay = Duration.ofSeconds(2).toNanos();
         faults.impair(
-                new LinkTrouble(Map.of(LINK, delay), Map.of(), Set.of(), Map.of(), 0, Map.of()));
+                new LinkTrouble(
+                        Map.of(LINK, delay), Map.of(), Set.of(), Map.of(), 0, Map.of(), Set.of()));
         long began = System.nanoTime();
         assertThat(answers(address, PATIENT_SECONDS)).isTrue();
         assertThat(System.nanoTime() - began).isGreaterThan(delay);

@@ -63,6 +63,9 @@ public record DesiredState(
                         case Injection.AtOutside outside -> false;
                         case Injection.Maintained chore -> false;
                         case Injection.Steps steps -> false;
+                        case Injection.Sized sized -> false;
+                        case Injection.Unreachable unreachable -> false;
+                        case Injection.Lost(var nodes) -> desired.killed.addAll(nodes);
                         case Injection.ClockSkew wrong -> desired.skewed.addAll(wrong.nodes());
                         case Injection.Reconfigured reconfigured -> false;
                         case Injection.Storm(var nodes) -> desired.inElectionStorm.addAll(nodes);

@@ -218,12 +218,23 @@ final class FaultsInForce {
             case Injection.ClockSkew skewed when isNew -> onClocks(() -> clocks.strike(skewed));
             case Injection.AtCall call -> workers.change(() -> diskFaults.strike(call));
             case Injection.AtOutside outside -> outages.strike(outside);
+            case Injection.Lost(var victims) when mayLose(victims) ->
+                    change(() -> victims.forEach(lives::abandon));
             case Injection.Maintained chore -> {
                 chores.begin(chore);
                 yield CompletableFuture.completedFuture(null);
             }
             default -> change();
         };
+    }
+
+    /// Whether a majority of the members is certainly left without these nodes.
+    private boolean mayLose(Set<NodeId> victims) {
+        int left = cluster.nodes().size() - cluster.lost().size() - victims.size();
+        return 2 * left > cluster.nodes().size()
+                && !flips
+                && !administrator.hasAskedToRemove()
+                && defined.targets().isEmpty();
     }
 
     boolean hitsSingleMessages(Injection injection) {
@@ -413,6 +424,9 @@ final class FaultsInForce {
         LinkTrouble trouble = LinkTrouble.of(injections);
         DesiredState desired = DesiredState.expected(withHeld(), injection, expectEffect);
         desired.killed().addAll(cluster.lost());
+        if (injection instanceof Injection.Unreachable(var links)) {
+            desired.cut().addAll(links); // The cut of the same strike comes right after it.
+        }
         Prober prober = new Prober(spec.system(), host, desired);
         return switch (injection) {
             case Injection.Cut(var links) -> workers.ask(() -> prober.atLinks(links));
@@ -459,6 +473,15 @@ final class FaultsInForce {
             case Injection.AtOutside outside -> outages.probe(outside, expectEffect);
             case Injection.Maintained chore -> chores.probe(chore, expectEffect);
             case Injection.Steps steps -> defined.probe(steps, expectEffect);
+            case Injection.Sized sized ->
+                    workers.ask(() -> prober.atSized(sized, trouble, expectEffect));
+            case Injection.Unreachable(var links) ->
+                    expectEffect
+                            ? workers.ask(() -> prober.atLinks(links))
+                            : CompletableFuture.completedFuture(
+                                    new ProbeResult(true, "the routes are back"));
+            case Injection.Lost(var nodes) ->
+                    workers.ask(() -> killed(nodes, prober, expectEffect));
             case Injection.Storm(var nodes) ->
                     workers.ask(() -> Prober.atEach(nodes, prober::timeouts));
         };

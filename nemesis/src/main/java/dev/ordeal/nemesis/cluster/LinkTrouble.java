@@ -15,13 +15,15 @@ import java.util.TreeSet;
 /// @param reordered the links on which each packet arrives twice, and in another order
 /// @param repeated the share of the clients' requests that is repeated
 /// @param reset the share of the requests to each node that is answered by a reset
+/// @param unreachable the links that report "no route to host" while they are cut
 public record LinkTrouble(
         Map<Link, Long> lateNanos,
         Map<Link, Double> lost,
         Set<Link> reordered,
         Map<Link, Long> bytesPerSecond,
         double repeated,
-        Map<NodeId, Double> reset) {
+        Map<NodeId, Double> reset,
+        Set<Link> unreachable) {
     private static final long MILLI = 1_000_000;
 
     /// The weakest form of each impairment.
@@ -51,7 +53,15 @@ public record LinkTrouble(
         Map<Link, Long> carried = new TreeMap<>();
         Map<NodeId, Double> reset = new TreeMap<>();
         double repeated = 0;
+        Set<Link> unreachable = new TreeSet<>();
         for (Injection injection : injections) {
+            if (injection instanceof Injection.Unreachable(var links)) {
+                unreachable.addAll(links);
+            } else if (injection instanceof Injection.Sized sized && sized.lost() > 0) {
+                sized.links().forEach(it -> lost.merge(it, sized.lost(), Math::max));
+            } else if (injection instanceof Injection.Sized sized) {
+                sized.links().forEach(it -> late.merge(it, sized.delayNanos(), Math::max));
+            }
             if (injection instanceof Injection.Impaired(var impairment, int strength, var links)) {
                 long nanos = (long) between(MIN_SLOW_NANOS, Injection.Impaired.MAX_NANOS, strength);
                 double share = between(MIN_LOST, MAX_LOST, strength);
@@ -70,7 +80,7 @@ public record LinkTrouble(
                 }
             }
         }
-        return new LinkTrouble(late, lost, reordered, carried, repeated, reset);
+        return new LinkTrouble(late, lost, reordered, carried, repeated, reset, unreachable);
     }
 
     /// The delay that an injection of this strength adds.

@@ -59,6 +59,9 @@ record LiveControls(TestedSystem system, NodeHost host) {
                             .filter(why ->
                                     system instanceof Attached || system instanceof FromImages);
             case STEPS -> Optional.empty();
+            case NO_ROUTE ->
+                    Optional.of(
+                            "this cluster cannot change the routes of its nodes, so use partition:one, or --cluster netns");
             case MEMBERSHIP -> lacking(Membership.class, "have an API for it that Ordeal supports");
             case ELECTION_TIMEOUT ->
                     lacking(ElectionTimeouts.class, "let their election timeouts be set");

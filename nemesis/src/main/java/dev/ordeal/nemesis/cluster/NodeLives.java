@@ -382,6 +382,12 @@ final class NodeLives {
         }
     }
 
+    /// Kills a node, which is then lost: no change starts it again.
+    void abandon(NodeId node) {
+        kill(node);
+        damage.giveUp(node, "it was killed for good");
+    }
+
     /// Ends a node in this way, unless it is lost already. The next change starts it, if it shall run.
     void end(NodeId node, Consumer<NodeId> how) {
         if (driven.containsKey(node) && !spec.isAbsent(node) && !damage.lost().contains(node)) {

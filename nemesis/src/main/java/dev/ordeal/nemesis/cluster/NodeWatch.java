@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.client.Padding;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Leadership;
@@ -397,13 +398,13 @@ final class NodeWatch implements AutoCloseable {
             long now = System.nanoTime();
             long before = log.consumed();
             try {
-                Consumer<String> reader = line -> readLine(line, now);
+                Consumer<String> reader = line -> readLine(Padding.removeFrom(line), now);
                 List<String> lines = new ArrayList<>();
                 log.read(now, reader.andThen(lines::add), this::reportRewrite);
                 // The checks rely on a fact never being dated before its line was written. On a
                 // busy machine, much may be written between `now` and the end of the read.
                 long readNanos = host.timesLogs() ? now : System.nanoTime();
-                lines.forEach(line -> facts.read(line, readNanos));
+                lines.forEach(line -> facts.read(Padding.removeFrom(line), readNanos));
                 facts.flush();
                 if (all && !log.isFlooded()) {
                     log.finishLine(reader);

@@ -384,6 +384,25 @@ record Prober(TestedSystem system, NodeHost host, DesiredState desired) {
                         .collect(joining("; ")));
     }
 
+    /// A small share of lost packets need not show on every link.
+    ProbeResult atSized(Injection.Sized injection, LinkTrouble trouble, boolean expectEffect)
+            throws InterruptedException {
+        if (injection.lost() == 0) {
+            long more =
+                    expectEffect
+                            ? Long.MAX_VALUE
+                            : Math.max(injection.delayNanos(), PAUSE.toNanos());
+            return atEach(injection.links(), link -> delay(link, trouble.roundNanos(link), more));
+        }
+        if (!expectEffect) {
+            return atLosses(injection.links(), trouble.lost().keySet(), trouble.reordered());
+        }
+        Map<Link, Integer> arrived = arrivals(injection.links());
+        int sent = arrived.size() * PACKETS;
+        int lost = arrived.values().stream().mapToInt(count -> Math.max(0, PACKETS - count)).sum();
+        return new ProbeResult(lost > 0, "%s of %s packets were lost".formatted(lost, sent));
+    }
+
     ProbeResult atImpaired(Injection.Impaired injection, LinkTrouble trouble, boolean expectEffect)
             throws InterruptedException {
         SortedSet<Link> links = injection.links();

@@ -37,9 +37,13 @@ import org.jspecify.annotations.Nullable;
 /// its PID and network namespaces, and ends with it. The helper of the sender cuts a link, delays its packets, or drops some of them.
 /// A helper that breaks while its node keeps running is replaced.
 public final class ContainerFaults implements AutoCloseable {
-    public static final Set<Control> IMPAIRMENTS = Set.of(Control.DELAY, Control.LOSE);
+    public static final Set<Control> IMPAIRMENTS =
+            Set.of(Control.DELAY, Control.LOSE, Control.NO_ROUTE);
 
     private static final int ALL_LOST = 1_000_000;
+
+    /// Makes the helper answer each packet with "host unreachable"; see `links.c`.
+    private static final int UNREACHABLE = 2 * ALL_LOST;
 
     /// Docker enables IPv6 only on the devices that it makes, and the helper cannot change that for its TUN device.
     private static final Map<String, String> IPV6_ON_NEW_DEVICES =
@@ -490,9 +494,10 @@ public final class ContainerFaults implements AutoCloseable {
         }
         Link link = new Link(from, to);
         long late = trouble.lateNanos(link);
+        long lostIfCut = trouble.unreachable().contains(link) ? UNREACHABLE : ALL_LOST;
         long lost =
                 cut.contains(link)
-                        ? ALL_LOST
+                        ? lostIfCut
                         : Math.round(ALL_LOST * trouble.lost().getOrDefault(link, 0.0));
         return late == 0 && lost == 0 ? "" : late + " " + lost;
     }

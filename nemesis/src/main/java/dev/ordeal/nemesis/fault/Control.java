@@ -48,5 +48,7 @@ public enum Control {
     /// Delays single messages between nodes, while those on other connections pass.
     DELAY_MESSAGES,
     /// Runs the steps of a fault that a system defines.
-    STEPS
+    STEPS,
+    /// Makes connections over a cut link fail at once, with "no route to host".
+    NO_ROUTE
 }

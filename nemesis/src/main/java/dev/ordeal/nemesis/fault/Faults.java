@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -204,8 +205,16 @@ public final class Faults {
     @Internal
     public static Fault named(String text, Supplier<List<Fault>> ofSystem) {
         List<String> words = List.of(text.strip().split("[: ]+", -1));
-        if (words.size() == 3 && !words.getFirst().equals(OutsideFault.KIND)) {
-            return new AtService(named(words.get(0) + " " + words.get(1), ofSystem), words.get(2));
+        Optional<Fault> sized = SizedNetwork.parse(words);
+        if (sized.isPresent()) {
+            return sized.get();
+        }
+        if (words.size() >= 3 && !words.getFirst().equals(OutsideFault.KIND)) {
+            String anywhere = String.join(" ", words.subList(0, words.size() - 1));
+            return new AtService(named(anywhere, ofSystem), words.getLast());
+        }
+        if (String.join(":", words).equals(KillForGood.NAME)) {
+            return new KillForGood();
         }
         if (words.size() == 2 && words.getFirst().equals(Chore.KIND)) {
             return new Chore(words.getLast());
@@ -238,7 +247,7 @@ public final class Faults {
     private static boolean mustBeNamed(Fault fault) {
         return fault instanceof SilentPower
                 || fault.needs().contains(Control.WALL_CLOCK)
-                || (fault instanceof OwnFault own && own.aimsAtAFollower());
+                || (fault instanceof OwnFault own && own.mustBeNamed());
     }
 
     private static boolean isOwn(Fault fault) {
@@ -274,6 +283,10 @@ public final class Faults {
     private static List<Fault> variants(List<String> words) {
         if (words.getFirst().equals(OutsideFault.KIND)) {
             return OutsideFault.parse(words.subList(1, words.size()));
+        }
+        Optional<Fault> sized = SizedNetwork.parse(words);
+        if (sized.isPresent()) {
+            return List.of(sized.get());
         }
         if (words.getFirst().equals(Upgrade.KIND)) {
             return Upgrade.parse(words.subList(1, words.size()));

@@ -75,6 +75,7 @@ public sealed interface Injection {
         return switch (this) {
             case Impaired impaired -> impaired.links();
             case Late late -> late.links();
+            case Sized sized -> sized.links();
             case LateMessages(var messages) ->
                     new TreeSet<>(messages.stream().map(LateMessage::link).toList());
             default -> Collections.emptySortedSet();
@@ -307,6 +308,68 @@ public sealed interface Injection {
         @Override
         public SortedSet<NodeId> nodes() {
             return new TreeSet<>(Set.of(node));
+        }
+    }
+
+    /// These links lose a given share of their packets, or delay them by a given time.
+    ///
+    /// @param size in percent, or in milliseconds
+    @Internal
+    record Sized(Impairment impairment, int size, SortedSet<Link> links) implements Injection {
+        public Sized {
+            if (!Set.of(Impairment.LOSSY, Impairment.SLOW, Impairment.SLOW_LINK)
+                    .contains(impairment)) {
+                throw new IllegalArgumentException(impairment + " has no size");
+            }
+            if (size < 1 || (impairment == Impairment.LOSSY && size > 100)) {
+                throw new IllegalArgumentException(impairment + " cannot have the size " + size);
+            }
+            links = copyOf(links);
+        }
+
+        /// The share of the packets that are lost, from 0 to 1.
+        public double lost() {
+            return impairment == Impairment.LOSSY ? size / 100.0 : 0;
+        }
+
+        public long delayNanos() {
+            return impairment == Impairment.LOSSY ? 0 : size * 1_000_000L;
+        }
+
+        @Override
+        public SortedSet<NodeId> nodes() {
+            return Collections.emptySortedSet();
+        }
+    }
+
+    /// While one of these links is [cut][Cut], a new connection over it fails at once with "no route to host".
+    @Internal
+    record Unreachable(SortedSet<Link> links) implements Injection {
+        public Unreachable {
+            links = copyOf(links);
+        }
+
+        @Override
+        public SortedSet<NodeId> nodes() {
+            return Collections.emptySortedSet();
+        }
+
+        @Override
+        public SortedSet<Link> impairedLinks() {
+            return links;
+        }
+
+        @Override
+        public boolean centresOn(NodeId node) {
+            return links.stream().allMatch(link -> link.touches(node));
+        }
+    }
+
+    /// These nodes are killed, and stay down for the rest of the run. If no majority would be left, they are only [Killed].
+    @Internal
+    record Lost(SortedSet<NodeId> nodes) implements Injection {
+        public Lost {
+            nodes = copyOf(nodes);
         }
     }
 

@@ -74,6 +74,11 @@ interface OwnFault extends Fault {
         return needs().contains(Control.LEADER) && !aimsAtAFollower();
     }
 
+    /// Whether its kind in `--faults` leaves it out. A new variant must be named, because seeds would get other plans otherwise.
+    default boolean mustBeNamed() {
+        return aimsAtAFollower();
+    }
+
     /// Whether it hits only a node that does not lead.
     default boolean aimsAtAFollower() {
         return traits().variant == Target.FOLLOWER;

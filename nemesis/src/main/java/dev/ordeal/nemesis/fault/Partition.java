@@ -6,6 +6,8 @@ import dev.ordeal.nemesis.fault.Fault.Lasting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// Cuts the links between some nodes.
 public record Partition(Shape shape) implements OwnFault {
@@ -18,7 +20,11 @@ public record Partition(Shape shape) implements OwnFault {
         /// Every node still reaches a majority, but no two nodes reach the same one.
         MAJORITY_RING,
         /// One node can send but not receive, or receive but not send.
-        ONE_WAY
+        ONE_WAY,
+        /// Two halves reach each other only through one node, which reaches all.
+        BRIDGE,
+        /// As [#ONE], but new connections fail at once with "no route to host", instead of timing out.
+        NO_ROUTE
     }
 
     /// It must outlast an election (150 to 300 ms, and a second attempt), and then last until clients use the deposed leader again.
@@ -27,7 +33,16 @@ public record Partition(Shape shape) implements OwnFault {
     @Override
     public Traits traits() {
         Target target = shape == Shape.LEADER ? Target.LEADER : Target.ONE;
-        return new Traits("partition", shape, LASTING, target.needs(Control.CUT));
+        Set<Control> needs =
+                shape == Shape.NO_ROUTE
+                        ? Set.of(Control.CUT, Control.NO_ROUTE)
+                        : target.needs(Control.CUT);
+        return new Traits("partition", shape, LASTING, needs).drawn(!mustBeNamed());
+    }
+
+    @Override
+    public boolean mustBeNamed() {
+        return shape == Shape.BRIDGE || shape == Shape.NO_ROUTE;
     }
 
     /// Most replication bugs need a partition.
@@ -42,10 +57,11 @@ public record Partition(Shape shape) implements OwnFault {
         int size = shuffled.size();
         List<Link> links =
                 switch (shape) {
-                    case ONE -> choice.around(shuffled.subList(0, Math.min(1, size)));
+                    case ONE, NO_ROUTE -> choice.around(shuffled.subList(0, Math.min(1, size)));
                     case LEADER -> choice.around(choice.leader().stream().toList());
                     case HALVES -> choice.around(shuffled.subList(0, size / 2));
                     case MAJORITY_RING -> ring(shuffled);
+                    case BRIDGE -> bridge(shuffled);
                     case ONE_WAY -> {
                         boolean deaf = choice.random().nextBoolean();
                         List<NodeId> one = shuffled.subList(0, Math.min(1, size));
@@ -54,7 +70,26 @@ public record Partition(Shape shape) implements OwnFault {
                                 .toList();
                     }
                 };
+        if (shape == Shape.NO_ROUTE && !links.isEmpty()) {
+            return Optional.of(
+                    new Course(
+                            List.of(
+                                    new Course.Step(
+                                            0,
+                                            100,
+                                            new Injection.Unreachable(new TreeSet<>(links))),
+                                    new Course.Step(0, 100, new Injection.Cut(links)))));
+        }
         return Choice.hit(links, Injection.Cut::new);
+    }
+
+    /// The node in the middle is the bridge.
+    private static List<Link> bridge(List<NodeId> nodes) {
+        int middle = nodes.size() / 2;
+        List<NodeId> right = nodes.stream().skip(middle + 1L).toList();
+        return nodes.subList(0, middle).stream()
+                .flatMap(left -> right.stream().flatMap(other -> Choice.both(left, other)))
+                .toList();
     }
 
     /// Each node of the ring reaches its nearest neighbours, as many on either side as make a majority with itself. With three nodes that

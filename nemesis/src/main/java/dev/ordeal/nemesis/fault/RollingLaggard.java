@@ -17,7 +17,9 @@ public record RollingLaggard(Moment moment) implements OwnFault {
         /// As soon as the first laggard is back: the majority then needs a node that is behind.
         BEHIND("leader", 45, 5_000, 12_000),
         /// After the laggard had time to catch up, even if its program takes seconds to start. It may then become leader.
-        CAUGHT_UP("caught-up", 15, 18_000, 24_000);
+        CAUGHT_UP("caught-up", 15, 18_000, 24_000),
+        /// After the laggard has caught up and the other followers have fallen behind, so that it must [take over][Takeover].
+        TAKES_OVER("takes-over", 30, 18_000, 24_000);
 
         private final String variant;
 
@@ -51,6 +53,11 @@ public record RollingLaggard(Moment moment) implements OwnFault {
     }
 
     @Override
+    public boolean mustBeNamed() {
+        return moment == Moment.TAKES_OVER;
+    }
+
+    @Override
     public Optional<Course> aim(Choice choice) {
         int laggards = choice.minority();
         if (choice.leader().isEmpty() || laggards == 0) {
@@ -59,6 +66,15 @@ public record RollingLaggard(Moment moment) implements OwnFault {
         NodeId leader = choice.leader().get();
         List<NodeId> followers = choice.shuffled();
         followers.remove(leader);
+        if (moment == Moment.TAKES_OVER) {
+            followers.add(leader);
+            return Optional.of(
+                    new Course(
+                            new Takeover(moment.firstBack, 55, 75, 100)
+                                    .absences(followers).stream()
+                                            .map(RollingLaggard::killFor)
+                                            .toList()));
+        }
         if (moment == Moment.CAUGHT_UP) {
             // Of nodes with equal logs, systems elect the one with the highest number, so that one
             // must have been away.
@@ -73,5 +89,12 @@ public record RollingLaggard(Moment moment) implements OwnFault {
         }
         steps.add(new Course.Step(LEADER_KILLED, 100, new Injection.Killed(List.of(leader))));
         return Optional.of(new Course(steps));
+    }
+
+    private static Course.Step killFor(Takeover.Absence absence) {
+        return new Course.Step(
+                (int) absence.from(),
+                (int) absence.to(),
+                new Injection.Killed(List.of(absence.node())));
     }
 }

@@ -57,6 +57,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
 
     private final LinuxCluster.Addresses addresses;
     private Set<Link> cut = Set.of();
+    private Set<Link> unreachable = Set.of();
     private Map<Link, Long> late = Map.of();
     private Map<NodeId, Double> reset = Map.of();
     private final TcpControl tcp = new VirtualTcp(this);
@@ -204,6 +205,8 @@ abstract class VirtualHost extends PublishedHost<Program> {
                         Duration delay = Duration.ofNanos(late.getOrDefault(link, 0L));
                         net.cutOne(one.process(), other.process(), cut.contains(link));
                         net.delay(one.process(), other.process(), delay);
+                        net.setUnreachable(
+                                one.process(), other.process(), unreachable.contains(link));
                     }
                 }));
     }
@@ -236,6 +239,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
                         Control.RESET,
                         Control.DELAY_MESSAGES,
                         Control.LOSE,
+                        Control.NO_ROUTE,
                         Control.REORDER);
         if (messages.repeatsDatagrams()) {
             controls.add(Control.REPEAT);
@@ -247,6 +251,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
     public synchronized void impair(LinkTrouble trouble) {
         late = Map.copyOf(trouble.lateNanos());
         reset = Map.copyOf(trouble.reset());
+        unreachable = Set.copyOf(trouble.unreachable());
         reachLinks();
     }
 

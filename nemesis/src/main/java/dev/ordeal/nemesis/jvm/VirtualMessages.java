@@ -61,7 +61,9 @@ final class VirtualMessages implements MessageControl {
                 case SLOW, SLOW_LINK, FLAPPING, THROTTLED, RESET -> false;
             };
         }
-        return injection instanceof Injection.Late || injection instanceof Injection.LateMessages;
+        return (injection instanceof Injection.Sized sized && sized.lost() > 0)
+                || injection instanceof Injection.Late
+                || injection instanceof Injection.LateMessages;
     }
 
     @Override
@@ -88,6 +90,7 @@ final class VirtualMessages implements MessageControl {
             case Injection.LateMessages(var messages) ->
                     new MessageRule.Listed(messages.stream().map(VirtualMessages::pick).toList());
             case Injection.Impaired impaired -> ruleOf(impaired, routes);
+            case Injection.Sized sized -> ruleOfLoss(sized.lost(), routes);
             default -> throw new IllegalStateException("not a fault of messages: " + injection);
         };
     }
@@ -96,12 +99,8 @@ final class VirtualMessages implements MessageControl {
     private MessageRule ruleOf(Injection.Impaired impaired, Set<Route> routes) {
         LinkTrouble trouble = LinkTrouble.of(List.of(impaired));
         return switch (impaired.impairment()) {
-            case LOSSY -> {
-                int percent = percent(trouble.lost().getOrDefault(impaired.links().first(), 0.0));
-                Share lost =
-                        new Share("", percent, MIN_RETRANSMISSION_NANOS, MAX_RETRANSMISSION_NANOS);
-                yield new MessageRule.Drawn(Effect.LOSE, routes, lost, seeds.nextLong());
-            }
+            case LOSSY ->
+                    ruleOfLoss(trouble.lost().getOrDefault(impaired.links().first(), 0.0), routes);
             case REORDER -> {
                 Share late =
                         new Share("", REORDERED_PERCENT, MILLI, LinkTrouble.lateNanos(impaired));
@@ -114,6 +113,12 @@ final class VirtualMessages implements MessageControl {
             case SLOW, SLOW_LINK, FLAPPING, THROTTLED, RESET ->
                     throw new IllegalStateException("not a fault of messages: " + impaired);
         };
+    }
+
+    private MessageRule ruleOfLoss(double share, Set<Route> routes) {
+        Share lost =
+                new Share("", percent(share), MIN_RETRANSMISSION_NANOS, MAX_RETRANSMISSION_NANOS);
+        return new MessageRule.Drawn(Effect.LOSE, routes, lost, seeds.nextLong());
     }
 
     private static int percent(double share) {

@@ -175,7 +175,7 @@ final class NetnsHost extends LocalHost {
         static final List<String> UNSHARE = PrivateNetwork.unshare();
 
         private static Set<Control> impairments() {
-            Set<Control> impairments = EnumSet.of(Control.LOSE);
+            Set<Control> impairments = EnumSet.of(Control.LOSE, Control.NO_ROUTE);
             if (PrivateNetwork.canThrottle()) {
                 impairments.add(Control.THROTTLE);
             }
@@ -281,13 +281,22 @@ final class NetnsHost extends LocalHost {
         return queues.isEmpty() ? "" : "tc qdisc add dev eth0 root handle 1: htb\n" + queues;
     }
 
-    /// The packets of slow and reordered links go by way of the hub, which delays them.
+    /// The packets of slow and reordered links go by way of the hub, which delays them. Unreachable nodes have no route.
     private String routes(NodeId node) {
-        return trouble.detoured().stream()
+        return Stream.concat(trouble.detoured().stream(), cut.stream().filter(this::hasNoRoute))
+                .distinct()
                 .filter(link -> link.from().equals(node))
-                .map(link -> "route add " + ip(link.to()) + " via " + HUB + " proto 100\n")
+                .map(link ->
+                        hasNoRoute(link)
+                                ? "route add unreachable " + ip(link.to()) + " proto 100\n"
+                                : "route add " + ip(link.to()) + " via " + HUB + " proto 100\n")
                 .sorted()
                 .collect(joining());
+    }
+
+    /// No packet leaves the sender of such a link, so none can be counted.
+    private boolean hasNoRoute(Link link) {
+        return cut.contains(link) && trouble.unreachable().contains(link);
     }
 
     /// Connects to a port where nobody listens. The receiver's kernel refuses that, without help of the nodes.
@@ -319,7 +328,7 @@ final class NetnsHost extends LocalHost {
                         + packets
                         + "; i++)); do echo > /dev/udp/$to/"
                         + PrivateNetwork.COUNTED_PORT
-                        + "; done";
+                        + " || true; done 2>/dev/null";
         StringBuilder send = new StringBuilder();
         links.stream()
                 .collect(groupingBy(Link::from, mapping(link -> ip(link.to()), joining(" "))))
@@ -359,6 +368,7 @@ final class NetnsHost extends LocalHost {
             nodes.stream()
                     .filter(to -> !to.equals(from))
                     .map(to -> new Link(from, to))
+                    .filter(link -> !hasNoRoute(link))
                     .forEach(link ->
                             counted(counters, "USED", link)
                                     .ifPresent(count -> packets.put(link, count)));

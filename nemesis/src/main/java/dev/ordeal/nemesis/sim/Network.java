@@ -40,7 +40,7 @@ final class Network {
     private final BiConsumer<Delivery, Object> atPlanned;
     private final @Nullable BiConsumer<Link, Object> atArrival;
     private final Map<Link, Line> lines = new TreeMap<>();
-    private Collection<Injection.Impaired> impaired = List.of();
+    private Collection<Injection> impaired = List.of();
 
     /// @param random decides the fate of messages, and `probes` that of probes
     /// @param atPlanned called when a link takes a message with a planned delivery; `atArrival` with each message that arrives
@@ -283,15 +283,21 @@ final class Network {
         }
     }
 
-    /// Impairs exactly these links.
-    void trouble(Collection<Injection.Impaired> injections) {
+    /// Impairs exactly the links that these injections impair.
+    void trouble(Collection<Injection> injections) {
         impaired = injections;
         for (Line line : lines.values()) {
             line.calm();
         }
-        for (Injection.Impaired injection : injections) {
-            for (Link link : injection.links()) {
-                line(link).impair(injection.impairment(), injection.strength() / 100.0);
+        for (Injection injection : injections) {
+            for (Link link : injection.impairedLinks()) {
+                Line line = line(link);
+                if (injection instanceof Injection.Impaired drawn) {
+                    line.impair(drawn.impairment(), drawn.strength() / 100.0);
+                } else if (injection instanceof Injection.Sized sized) {
+                    line.loss = Math.max(line.loss, sized.lost());
+                    line.late((double) sized.delayNanos());
+                }
             }
         }
     }

@@ -371,6 +371,8 @@ public final class SimulatedCluster implements Cluster {
                     case DAMAGE_FILES ->
                             "simulated nodes have no real files, so use disk:flip, or --cluster virtual";
                     case OUTSIDE -> "simulated nodes call no outside services";
+                    case NO_ROUTE ->
+                            "simulated messages need no connection, so use partition:one, or --cluster virtual";
                     case BREAKPOINT, CHORE, STEPS ->
                             "simulated nodes are not real programs: use --cluster virtual";
                     case ELECTION_TIMEOUT ->
@@ -482,13 +484,7 @@ public final class SimulatedCluster implements Cluster {
     private CompletableFuture<Void> reach(Set<NodeId> powerless) {
         DesiredState desired = DesiredState.of(injections);
         cut(desired);
-        List<Injection.Impaired> impaired = new ArrayList<>();
-        for (Injection injection : injections) {
-            if (injection instanceof Injection.Impaired trouble) {
-                impaired.add(trouble);
-            }
-        }
-        network.trouble(impaired);
+        network.trouble(List.copyOf(injections));
         List<CompletableFuture<Void>> reached = new ArrayList<>();
         for (Machine node : nodes.values()) {
             reachMachine(node);
@@ -574,7 +570,9 @@ public final class SimulatedCluster implements Cluster {
             case Injection.Killed(var victims) -> probeProcesses(victims, desired);
             case Injection.Paused(var victims) -> probeProcesses(victims, desired);
             case Injection.PowerLoss(var victims) -> probeProcesses(victims, desired);
-            case Injection.Impaired impaired -> probeTrouble(impaired, expectEffect);
+            case Injection.Impaired impaired ->
+                    probeTrouble(impaired, impaired.impairment(), expectEffect);
+            case Injection.Sized sized -> probeTrouble(sized, sized.impairment(), expectEffect);
             case Injection.DiskFailed(var failure, int strength, var victims) ->
                     probeEach(
                             victims,
@@ -587,6 +585,10 @@ public final class SimulatedCluster implements Cluster {
             case Injection.FilesDamaged damaged -> asked(() -> new ProbeResult(false, "no files"));
             case Injection.AtOutside outside -> asked(() -> new ProbeResult(false, "no stubs"));
             case Injection.AtCall call -> asked(() -> new ProbeResult(false, "no system calls"));
+            case Injection.Unreachable unreachable ->
+                    asked(() -> new ProbeResult(false, "no routes"));
+            case Injection.Lost lost ->
+                    asked(() -> new ProbeResult(false, "no node is lost for good"));
             case Injection.Steps steps -> asked(() -> new ProbeResult(false, "no steps"));
             case Injection.Maintained chore -> asked(() -> new ProbeResult(false, "no chores"));
             case Injection.Storm(var victims) ->
@@ -631,20 +633,20 @@ public final class SimulatedCluster implements Cluster {
     }
 
     private CompletableFuture<ProbeResult> probeTrouble(
-            Injection.Impaired injection, boolean expectEffect) {
-        if (injection.impairment() == Impairment.FLAPPING) {
+            Injection injection, Impairment impairment, boolean expectEffect) {
+        if (injection instanceof Injection.Impaired flapping && impairment == Impairment.FLAPPING) {
             return asked(() -> {
-                String state = flapped.contains(injection) ? "down" : "up";
+                String state = flapped.contains(flapping) ? "down" : "up";
                 boolean asExpected = injections.contains(injection) == expectEffect;
                 return new ProbeResult(asExpected, "the links are " + state + " at this moment");
             });
         }
-        int links = injection.links().size();
+        int links = injection.impairedLinks().size();
         int sent = PROBES * links;
-        long[] took = injection.links().stream().flatMapToLong(this::latencies).toArray();
+        long[] took = injection.impairedLinks().stream().flatMapToLong(this::latencies).toArray();
         double late = LongStream.of(took).average().orElse(LOOK_NANOS);
         boolean effective =
-                switch (injection.impairment()) {
+                switch (impairment) {
                     // Where links keep the order, messages that were sent together arrive one after
                     // the other.
                     case SLOW, SLOW_LINK, REORDER ->

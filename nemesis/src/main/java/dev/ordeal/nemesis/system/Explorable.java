@@ -76,6 +76,12 @@ public interface Explorable {
         return List.of();
     }
 
+    /// The lines of a log that show the transfer of a snapshot, as [rules][LogRules]. Empty: a search looks for the usual words, and at
+    /// the traffic.
+    default List<String> transferLines() {
+        return List.of();
+    }
+
     /// What a search should reach, such as `a snapshot was installed`, each with words of the line of the log that shows it.
     default Map<String, String> milestones() {
         return Map.of();

@@ -49,7 +49,7 @@ final class FaultTest {
 
     @Test
     void everyFaultIsReadAsItIsWritten() {
-        assertThat(Faults.all()).hasSize(69).doesNotHaveDuplicates();
+        assertThat(Faults.all()).hasSize(72).doesNotHaveDuplicates();
         for (Fault fault : Faults.all()) {
             assertThat(Faults.parse(fault.text())).isEqualTo(List.of(fault));
         }
@@ -64,6 +64,35 @@ final class FaultTest {
                 .hasMessageEndingWith(", or none. Did you mean \"kill\"?");
         assertThatThrownBy(() -> Faults.parse("partition:laeder"))
                 .hasMessageEndingWith("Did you mean \"partition:leader\"?");
+    }
+
+    @Test
+    void newerVariantsMustBeNamed() {
+        assertThat(Faults.parse("partition,kill,pause,power,rolling-laggard"))
+                .extracting(Fault::variant)
+                .doesNotContain("follower", "bridge", "no-route", "takes-over");
+    }
+
+    @Test
+    void lossesAndDelaysTakeASize() {
+        List<Fault> sized = Faults.parse("network:lossy:5%,network:slow:2s,network:slow:7ms:n2");
+
+        assertThat(sized)
+                .extracting(Fault::text)
+                .containsExactly("network lossy:5%", "network slow:2000ms", "network slow:7ms:n2");
+        assertThat(sized).allMatch(fault -> Faults.named(fault.text()).equals(fault));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "network:lossy:100%, a whole share from 1% to 99%",
+        "network:lossy:0.5, a whole share from 1% to 99%",
+        "network:lossy:20ms, a whole share from 1% to 99%",
+        "network:slow:100, a delay from 1ms to 10s",
+        "network:reorder:5%, only the variants lossy"
+    })
+    void aWrongSizeIsExplained(String text, String advice) {
+        assertThatThrownBy(() -> Faults.parse(text)).hasMessageContaining(advice);
     }
 
     @Test
@@ -102,14 +131,14 @@ final class FaultTest {
                 .hasMessageStartingWith(
                         "there is no fault \""
                                 + text.replace(",kill", "")
-                                + "\"; choose from partition (one, leader, halves, majority-ring, one-way),"
+                                + "\"; choose from partition (one, leader, halves, majority-ring, one-way, bridge, no-route),"
                                 + " kill (one, leader, minority, all, follower), pause (one, leader, follower),"
                                 + " power (one, leader, minority, all, follower, silent),"
                                 + " network (slow, lossy, duplicate, reorder, slow-link, flapping, throttled, reset, late),"
                                 + " disk (slow, full, flip, fail),"
                                 + " clock (fast, slow, jump, freeze, back, far-ahead, far-back, leader-fast, leader-slow, leader-jump, leader-freeze, leader-back, leader-far-ahead, leader-far-back),"
                                 + " membership (remove-one, remove-leader, transfer, several),"
-                                + " election-storm (all), gc-pause (one, leader), rolling-laggard (leader, caught-up), replacement (one), stop (one, leader, all, rolling), tcp (split, small-buffers, break, forget), file (flip, truncate), wipe (one, leader, follower), or none");
+                                + " election-storm (all), gc-pause (one, leader), rolling-laggard (leader, caught-up, takes-over), replacement (one), stop (one, leader, all, rolling), tcp (split, small-buffers, break, forget), file (flip, truncate), wipe (one, leader, follower), or none");
     }
 
     @ParameterizedTest

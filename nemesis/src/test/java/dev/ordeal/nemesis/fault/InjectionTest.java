@@ -89,9 +89,31 @@ final class InjectionTest {
     }
 
     @Test
+    void aFollowerIsAnyNodeButTheLeader() {
+        Set<NodeId> hit = new HashSet<>();
+        for (int seed = 0; seed < SEEDS; seed++) {
+            resolve(new Kill(Target.FOLLOWER), nodes(3), Optional.of(new NodeId("n2")), seed)
+                    .ifPresent(killed -> hit.addAll(killed.nodes()));
+        }
+
+        assertThat(hit).containsExactlyInAnyOrder(new NodeId("n1"), new NodeId("n3"));
+        assertThat(resolve(new Kill(Target.FOLLOWER), nodes(3), Optional.empty(), 1)).isEmpty();
+    }
+
+    @Test
+    void aBridgeReachesBothHalves() {
+        Injection cut =
+                resolve(new Partition(Partition.Shape.BRIDGE), nodes(5), Optional.empty(), 1)
+                        .orElseThrow();
+
+        assertThat(((Injection.Cut) cut).links()).hasSize(8);
+        assertThat(cut.touched()).hasSize(4);
+    }
+
+    @Test
     void withoutAKnownLeaderNobodyIsHitInItsPlace() {
         List<Fault> atTheLeader = Faults.all().stream().filter(Fault::aimsAtTheLeader).toList();
-        assertThat(atTheLeader).hasSize(17);
+        assertThat(atTheLeader).hasSize(18);
         for (Fault fault : atTheLeader) {
             assertThat(resolve(fault, nodes(5), Optional.empty(), 1)).isEmpty();
         }

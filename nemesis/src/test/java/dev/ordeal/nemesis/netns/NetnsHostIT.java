@@ -140,7 +140,7 @@ final class NetnsHostIT {
     }
 
     private void impair(Map<Link, Long> late, Map<Link, Double> lost, Map<Link, Long> most) {
-        host.impair(new LinkTrouble(late, lost, Set.of(), most, 0, Map.of()));
+        host.impair(new LinkTrouble(late, lost, Set.of(), most, 0, Map.of(), Set.of()));
     }
 
     @Test

@@ -26,6 +26,9 @@ final class Link {
     /// How often a program has sent something over it, or has tried to.
     long uses;
 
+    /// Whether a connection over it fails at once while it is cut.
+    boolean isUnreachable;
+
     private boolean cut;
     private boolean isPartitioned;
     private boolean isUnpowered;

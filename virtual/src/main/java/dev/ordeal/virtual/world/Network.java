@@ -101,6 +101,11 @@ public final class Network {
         }
     }
 
+    /// Sets whether new connections over one direction fail with `EHOSTUNREACH` while it is cut, instead of timing out.
+    public void setUnreachable(Node from, Node to, boolean on) {
+        link(from.host, to.host).isUnreachable = on;
+    }
+
     /// From now on a link that heals resets the connections that wait for it, as a rebooted router does. What they sent is lost.
     public void letCutsReset() {
         cutsReset = true;
@@ -262,6 +267,10 @@ public final class Network {
         boolean isCut = link(here, there).isCut() || back.isCut();
         if (isCut || listener == null) {
             noteFailedAttempt(end, there, isCut ? Trouble.DROPPED : Trouble.REFUSED);
+        }
+        if (link(here, there).isCut() && link(here, there).isUnreachable) {
+            end.answer(ErrorCode.EHOSTUNREACH);
+            return;
         }
         if (isCut || (listener != null && listener.isFull())) {
             if (attempts == 7) {

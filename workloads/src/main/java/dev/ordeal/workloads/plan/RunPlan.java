@@ -127,13 +127,17 @@ public record RunPlan(
         RandomGenerator operations = random(spec, OPERATIONS);
         List<Arrival> arrivals = new ArrayList<>();
         for (Period period : periods) {
+            long lengthNanos = period.toNanos - period.fromNanos;
+            // A specification lasts a second at least.
             RunSpec ofPeriod =
-                    spec.withTime(Duration.ofNanos(period.toNanos - period.fromNanos))
+                    spec.withTime(Duration.ofNanos(Math.max(lengthNanos, 1_000_000_000L)))
                             .withClientPace(period.rate, spec.timeout());
             List<String> ownKeys = keys.subList(period.firstKey, period.firstKey + period.keys);
             for (Arrival arrival :
                     arrivals(ofPeriod, ownKeys, period.mix, fresh, times, operations)) {
-                arrivals.add(arrival.at(period.fromNanos + arrival.atNanos()));
+                if (arrival.atNanos() < lengthNanos) {
+                    arrivals.add(arrival.at(period.fromNanos + arrival.atNanos()));
+                }
             }
         }
         List<Operation> demands =

@@ -35,6 +35,11 @@ public record RunRules(Judging judging, Waits waits, RunSettings settings, Probe
         return with(waits.withStartTimeout(timeout));
     }
 
+    /// The same rules with values that are padded to this length; 0: with short ones.
+    public RunRules withValueBytes(int bytes) {
+        return with(settings.withValueBytes(bytes));
+    }
+
     public RunRules withSettle(Duration pause) {
         return with(waits.withSettle(pause));
     }

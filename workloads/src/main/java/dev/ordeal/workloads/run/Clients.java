@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.client.Connection;
 import dev.ordeal.nemesis.client.DeepResults;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.OperationId;
+import dev.ordeal.nemesis.client.Padding;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Scheduler;
@@ -83,6 +84,7 @@ final class Clients implements AutoCloseable {
     private @Nullable LeaderSeekers seekers;
     private @Nullable KeyTag keyTag;
     private @Nullable NodeId lastWriter;
+    private @Nullable Padding padding;
 
     /// Creates the clients that a run of this plan needs.
     static Clients of(Scenario scenario, Cluster cluster, Recorder recorder) {
@@ -96,7 +98,10 @@ final class Clients implements AutoCloseable {
                         spec.clients() - SpareClients.removedFrom(scenario).clients(),
                         scenario.settlesFinalReads(),
                         scenario.rules().probes().sendsProbes());
-        return new Clients(spec, cluster, recorder, pool);
+        Clients clients = new Clients(spec, cluster, recorder, pool);
+        int valueBytes = scenario.rules().settings().valueBytes();
+        clients.padding = valueBytes == 0 ? null : new Padding(valueBytes);
+        return clients;
     }
 
     Clients(RunSpec spec, Cluster cluster, Recorder recorder) {
@@ -316,7 +321,16 @@ final class Clients implements AutoCloseable {
                                             retries.after(
                                                     DeepResults.storable(answer), call, onOutcome));
                 };
-        connection.call(call.operation, timeout(call.operation).plus(extra), onAnswer);
+        Duration timeout = timeout(call.operation).plus(extra);
+        Padding values = padding;
+        if (values == null) {
+            connection.call(call.operation, timeout, onAnswer);
+        } else {
+            connection.call(
+                    values.addTo(call.operation),
+                    timeout,
+                    answer -> onAnswer.accept(values.removeFrom(call.operation, answer)));
+        }
     }
 
     private Duration timeout(Operation operation) {

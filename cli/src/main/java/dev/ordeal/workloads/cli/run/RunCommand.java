@@ -150,26 +150,26 @@ public final class RunCommand extends OrdealCommand {
             completionCandidates = Choices.FaultKinds.class,
             description = {
                 "The faults to inject, separated by commas. A kind such as kill selects all variants that the cluster supports, kill:leader selects one variant, and pause:api targets one service. Default: none.",
-                "partition: one, leader, halves, majority-ring, one-way",
-                "kill: one, leader, minority, all (a process crash)",
+                "partition: one, leader, halves, majority-ring, one-way; only if named: bridge, no-route",
+                "kill: one, leader, minority, all; only if named: follower (a process crash)",
                 "stop: one, leader, all, rolling (SIGTERM, then a restart)",
                 "upgrade: rolling, all; only if named: rollback (they need --upgrade-from)",
-                "pause: one, leader",
+                "pause: one, leader; only if named: follower",
                 "gc-pause: one, leader",
                 "outside: lost, late, 429, 503 (for the stubs in ordeal.yaml)",
-                "rolling-laggard: leader, caught-up",
+                "rolling-laggard: leader, caught-up; only if named: takes-over",
                 "membership: remove-one, remove-leader, transfer, several",
                 "replacement (a member leaves, loses its data, and joins again)",
                 "wipe: one, leader; only if named: follower (a member loses its data)",
                 "election-storm",
-                "network: slow, slow-link, flapping, duplicate (client requests), lossy (needs --cluster netns, containers or a simulation), reorder (needs --cluster netns or a simulation), throttled (needs --cluster netns), reset, late (both need --cluster virtual or one-jvm)",
+                "network: slow, slow-link, flapping, duplicate (client requests), lossy (needs --cluster netns, containers or a simulation), reorder (needs --cluster netns or a simulation), throttled (needs --cluster netns), reset, late (both need --cluster virtual or one-jvm); with a size: lossy:5%%, slow:100ms, slow-link:1s",
                 "disk: flip, full, fail, slow (on real nodes, all but the first need root)",
                 "file: flip, truncate (for the data_files in ordeal.yaml)",
-                "power: one, leader, minority, all (a power failure, which loses unsynced writes; on real nodes, it needs root)",
+                "power: one, leader, minority, all; only if named: follower (a power failure, which loses unsynced writes; on real nodes, it needs root)",
                 "clock: fast, slow, jump, freeze; only if named: back, far-ahead, far-back; each also for the leader: leader-fast, …",
                 "tcp: split, small-buffers, break, forget; and power:silent (they need --cluster virtual or one-jvm)",
                 "chore:NAME, and the names under faults in ordeal.yaml",
-                "--cluster sim supports all of these except chores, faults of your own, wipe, upgrade, outside, throttled, reset, late, disk:fail, file, tcp, power:silent, and the clock faults that must be named."
+                "--cluster sim supports all of these except chores, faults of your own, wipe, no-route, upgrade, outside, throttled, reset, late, disk:fail, file, tcp, power:silent, and the clock faults that must be named."
             })
     private String faults = "none";
 
@@ -237,6 +237,13 @@ public final class RunCommand extends OrdealCommand {
             description =
                     "The number of keys in use at one time. In a long run of a built-in workload, fresh keys replace old ones. Default: ${DEFAULT-VALUE}.")
     private int keys = RunDefaults.KEYS;
+
+    @Option(
+            names = "--value-size",
+            paramLabel = "SIZE",
+            description =
+                    "Pad each value to this size: 200, 4KB, 1MB. The history keeps the short values. Default: a few bytes.")
+    private @Nullable String valueSize;
 
     @Option(
             names = "--fixed-keys",
@@ -399,6 +406,11 @@ public final class RunCommand extends OrdealCommand {
             scenario = SpareClients.addedTo(scenario);
         }
         scenario = record.rules.addTo(scenario);
+        if (valueSize != null) {
+            scenario =
+                    scenario.withRules(
+                            scenario.rules().withValueBytes(ValueSize.parse(valueSize, spec)));
+        }
         if (!fixedKeys) {
             scenario = scenario.retiringKeysIfLong();
         }

@@ -50,7 +50,9 @@ final class KeyIndexTest {
                     entry("bootstrap", "nodes.md#bootstrap-and-join"),
                     entry("join", "nodes.md#bootstrap-and-join"),
                     entry("leader", "nodes.md#leaders-and-members"),
-                    entry("log", "nodes.md#failures-of-nodes nodes.md#what-the-program-asserts"),
+                    entry(
+                            "log",
+                            "nodes.md#failures-of-nodes nodes.md#what-the-program-asserts explore.md#catching-up"),
                     entry(
                             "members",
                             "nodes.md#leaders-and-members your-faults.md#replacing-and-wiping-a-node"),

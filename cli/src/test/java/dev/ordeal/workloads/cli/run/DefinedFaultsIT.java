@@ -71,6 +71,20 @@ final class DefinedFaultsIT {
     }
 
     @Test
+    void aPartitionWithoutARouteFailsConnectionsAtOnceAndPaddingStaysOutOfTheHistory()
+            throws IOException {
+        describe("faults: {restart: {do: [kill, start]}}")
+                .ordeal(0, RUN + "partition:no-route:n1,network:lossy:30% --value-size 200");
+
+        assertThat(latest("nodes/n2/node.log")).content().contains("No route to host");
+        assertThat(latest("nodes/n1/node.log")).content().contains("stored 200 bytes");
+        assertThat(latest("history.jsonl"))
+                .content()
+                .contains("lost packets")
+                .doesNotContain("_xpad");
+    }
+
+    @Test
     void aStepThatFailsMakesTheRunUndecided() throws IOException {
         DescribedService service = describe("faults: {restart: {do: [kill, {start: [--wrong]}]}}");
 

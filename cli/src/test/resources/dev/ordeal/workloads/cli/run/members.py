@@ -27,6 +27,7 @@ def answer(method, path):
         with open(file + ".new", "w") as new:
             new.write(words[-1])
         os.rename(file + ".new", file)
+        print("stored", len(words[-1]), "bytes", flush=True)
     elif not os.path.exists(file):
         return 404, ""
     elif method == "DELETE":
@@ -41,7 +42,8 @@ while True:
     with server.accept()[0] as client:
         try:
             status, body = answer(*client.recv(4096).decode().split()[:2])
-        except (OSError, IndexError, TypeError):
+        except (OSError, IndexError, TypeError) as error:
+            print(error, flush=True)
             status, body = 503, ""
         try:
             client.sendall(f"HTTP/1.1 {status} X\r\nContent-Length: {len(body)}\r\nConnection: close\r\n\r\n{body}".encode())

@@ -97,6 +97,7 @@ final class SimulatedRaftTest {
     static List<Fault> faults() {
         return Faults.all().stream()
                 .filter(fault -> !fault.needs().contains(Control.STEPS))
+                .filter(fault -> !fault.needs().contains(Control.NO_ROUTE))
                 .filter(fault -> !fault.needs().contains(Control.THROTTLE))
                 .filter(fault -> !fault.needs().contains(Control.RESET))
                 .filter(fault -> !fault.needs().contains(Control.TCP))

@@ -14,13 +14,16 @@ import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.virtual.world.ProgramTimers;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.coverage.Features;
+import dev.ordeal.workloads.search.coverage.Transfers;
 import dev.ordeal.workloads.search.serial.SerialLesson;
 import dev.ordeal.workloads.search.trace.Role;
 import dev.ordeal.workloads.search.trace.RunTrace;
@@ -50,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 /// @param serial null unless the try had serial episodes
 /// @param counted the texts of the faults of which a strike counted, and the ids of the mistakes that had an opportunity; null in earlier releases
 /// @param writes the decoded ones, if the search has the serial check
+/// @param transfers null if the try had none
 public record Measurements(
         long activeNanos,
         long longestFaultNanos,
@@ -64,7 +68,8 @@ public record Measurements(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialLesson serial,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> counted,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-                List<Step.Name> writes)
+                List<Step.Name> writes,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Transfers transfers)
         implements Serializable {
     private static final List<String> RESTARTS = List.of("kill", "power", "stop");
 
@@ -128,7 +133,17 @@ public record Measurements(
                 outcome.record().reach().map(reach -> counted(plan, outcome, reach)).orElse(null),
                 plan.spec().finalChecks().serial() == null
                         ? List.of()
-                        : writes(all, isUnderLoad, history));
+                        : writes(all, isUnderLoad, history),
+                plan.isApplicationTry() ? null : findTransfers(plan, outcome));
+    }
+
+    private static @Nullable Transfers findTransfers(Scenario plan, Outcome outcome) {
+        List<String> lines =
+                Systems.named(plan.spec().system())
+                        .map(system -> Explorable.of(system).transferLines())
+                        .orElse(List.of());
+        Transfers found = Transfers.find(outcome.history(), outcome.trace().events(), lines);
+        return found.equals(Transfers.NONE) ? null : found;
     }
 
     /// The period in which a try sends whole operations. Serial episodes send single steps, and also read rows and stubs.
@@ -239,7 +254,8 @@ public record Measurements(
                 episodes,
                 serial,
                 counted,
-                writes);
+                writes,
+                transfers);
     }
 
     private static long active(History history) {

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.search.coverage;
 
+import dev.ordeal.nemesis.fault.KillForGood;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.ArrayList;
@@ -21,7 +22,9 @@ public record Candidate(Scenario whole, long endNanos) {
         List<Strike> strikes = new ArrayList<>();
         Stream.concat(
                         whole.plan().strikes().stream()
-                                .filter(strike -> strike.atNanos() < cutNanos),
+                                .filter(strike -> strike.atNanos() < cutNanos)
+                                // The faults of a new tail may need every node.
+                                .filter(strike -> !(strike.fault() instanceof KillForGood)),
                         tail.stream().sorted(Comparator.comparingLong(Strike::atNanos)))
                 .forEach(strike -> strikes.add(strike.numbered(strikes.size() + 1)));
         return new Candidate(whole.withStrikes(strikes), newEndNanos);

@@ -4,15 +4,18 @@ import dev.ordeal.workloads.search.application.Combination;
 import dev.ordeal.workloads.search.application.Experiment;
 import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.application.Measurements.Timer;
+import dev.ordeal.workloads.search.coverage.Transfers;
 import dev.ordeal.workloads.search.experiment.Account;
 import dev.ordeal.workloads.search.experiment.ListedExperiment;
 import dev.ordeal.workloads.search.serial.SerialSummary;
 import dev.ordeal.workloads.session.ExitCode;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +25,10 @@ final class BoundsTally {
     private final Set<Timer> timers = new LinkedHashSet<>();
     private final Map<Combination, Integer> tries = new HashMap<>();
     private final Map<Combination, Integer> violations = new HashMap<>();
+    private final List<StateSizes.Trial> acceptedSizes = new ArrayList<>();
+    private final List<StateSizes.Trial> refusedSizes = new ArrayList<>();
+    private int loggedTransfers;
+    private int trafficTransfers;
     private long activeNanos;
     private long longestFaultNanos;
     private long longestUptimeNanos;
@@ -33,6 +40,9 @@ final class BoundsTally {
         if (measured == null || !(isViolated || seen.result() == ExitCode.VALID)) {
             return;
         }
+        Transfers transfers = Objects.requireNonNullElse(measured.transfers(), Transfers.NONE);
+        loggedTransfers += transfers.logged();
+        trafficTransfers += transfers.inTraffic();
         timers.addAll(measured.timers());
         longestFaultNanos = Math.max(longestFaultNanos, measured.longestFaultNanos());
         longestUptimeNanos = Math.max(longestUptimeNanos, measured.longestUptimeNanos());
@@ -40,6 +50,23 @@ final class BoundsTally {
             tries.merge(cell, 1, Integer::sum);
             violations.merge(cell, isViolated ? 1 : 0, Integer::sum);
         }
+    }
+
+    void addTrial(StateSizes.Trial trial, Observation seen) {
+        (seen.result() == ExitCode.VALID ? acceptedSizes : refusedSizes).add(trial);
+    }
+
+    boolean hasRefusedValues() {
+        return refusedSizes.stream().anyMatch(trial -> trial.valueBytes() > 0);
+    }
+
+    /// The first trial of values, and that of keys.
+    private static List<String> describe(List<StateSizes.Trial> trials) {
+        return Stream.concat(
+                        trials.stream().filter(trial -> trial.valueBytes() > 0).limit(1),
+                        trials.stream().filter(trial -> trial.keys() > 0))
+                .map(StateSizes.Trial::words)
+                .toList();
     }
 
     boolean lacks(Timer timer) {
@@ -50,7 +77,8 @@ final class BoundsTally {
             List<String> faultsOff,
             @Nullable ApplicationPlanner application,
             @Nullable SerialSummary serial,
-            Account account) {
+            Account account,
+            String transferAdvice) {
         return new SearchBounds(
                 activeNanos,
                 longestFaultNanos,
@@ -71,7 +99,13 @@ final class BoundsTally {
                 application == null ? 0 : application.leftOutSites(),
                 0,
                 serial,
-                account);
+                account,
+                new StateSummary(
+                        loggedTransfers,
+                        trafficTransfers,
+                        transferAdvice,
+                        describe(acceptedSizes.reversed()),
+                        describe(refusedSizes)));
     }
 
     /// The experiments, or else the combinations of the bursts.

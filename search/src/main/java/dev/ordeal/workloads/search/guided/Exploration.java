@@ -29,6 +29,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -168,7 +169,7 @@ public final class Exploration {
                 if (triage.endsSearch()) {
                     keepAnomalies(nextIndex++, result);
                 } else if (drawnFrom.equals(plans.planner.space())) {
-                    triageAndRecord(result);
+                    triageAndRecord(excuseIfTrial(result));
                 }
             }
             // Cancelled tries run again, and so do those whose faults have just been turned off.
@@ -227,7 +228,8 @@ public final class Exploration {
                 TryResult::of,
                 new Search.Listener<TryResult>() {
                     @Override
-                    public boolean accept(TryResult result) throws InterruptedException {
+                    public boolean accept(TryResult ofNextTry) throws InterruptedException {
+                        TryResult result = excuseIfTrial(ofNextTry);
                         boolean mayBeNew =
                                 result.bugs().stream().anyMatch(triage.seenBugs::needsTriage);
                         if (mayBeNew || !result.maskingChecks().isEmpty()) {
@@ -253,6 +255,26 @@ public final class Exploration {
                     }
                 });
         return waiting;
+    }
+
+    /// Takes the result of the next try. If that is the [trial of a size][StateSizes] and went wrong, it is no violation.
+    private TryResult excuseIfTrial(TryResult result) {
+        Optional<StateSizes.Trial> trial = plans.planner.sizes.findTrial(nextIndex);
+        if (trial.isEmpty()
+                || result.observation().result() == ExitCode.VALID
+                || result.cut() == Outcome.Cause.CANCELLED) {
+            return result;
+        }
+        journal.keepPlan(nextIndex, plans.plan(nextIndex));
+        if (plans.isFirstRefusalLike(trial.get())) {
+            listener.note(
+                    "no try will have %s, because try %s failed with them: %s"
+                            .formatted(
+                                    trial.get().words(),
+                                    nextIndex,
+                                    result.observation().sentence()));
+        }
+        return result.rulingOutItsSize();
     }
 
     private void triageAndRecord(TryResult result) throws InterruptedException {

@@ -14,6 +14,7 @@ import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.coverage.Corpus;
 import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
+import dev.ordeal.workloads.search.coverage.Transfers;
 import dev.ordeal.workloads.search.experiment.Account;
 import dev.ordeal.workloads.search.experiment.Sighting;
 import dev.ordeal.workloads.search.serial.SerialSearch;
@@ -90,9 +91,17 @@ final class GuidedPlans implements PlanSource {
         return index > 0 && index < planner.surveys();
     }
 
+    /// Whether no trial of the same sort, of values or of keys, has failed so far.
+    boolean isFirstRefusalLike(StateSizes.Trial trial) {
+        return trial.keys() > 0 || !bounds.hasRefusedValues();
+    }
+
     @Override
     public Scenario plan(long index) {
-        return Patience.inTry(index, planner.plan(Math.toIntExact(index)).withRules(rules));
+        Scenario drawn = planner.plan(Math.toIntExact(index));
+        int valueBytes = drawn.rules().settings().valueBytes();
+        return Patience.inTry(
+                index, drawn.withRules(valueBytes == 0 ? rules : rules.withValueBytes(valueBytes)));
     }
 
     /// What a try counts as in this search. A short one with harsh faults often has no successful compare-and-set, but has still compared
@@ -136,7 +145,8 @@ final class GuidedPlans implements PlanSource {
                 planner.space().faultsOff(),
                 planner.application,
                 space.checksSerially() ? serial : null,
-                account);
+                account,
+                planner.aimsAtTransfers() ? planner.catchUp.advise() : "");
     }
 
     Optional<ApplicationPlanner> application() {
@@ -239,6 +249,7 @@ final class GuidedPlans implements PlanSource {
         }
         ApplicationPlanner application = planner.application;
         bounds.add(seen, application == null ? List.of() : application.count(index, seen));
+        planner.sizes.findTrial(index).ifPresent(trial -> bounds.addTrial(trial, seen));
         if (application != null) {
             pending.add(() -> application.learn(index, seen));
         }
@@ -294,6 +305,14 @@ final class GuidedPlans implements PlanSource {
         Optional.ofNullable(delta.observation().measurements())
                 .map(Measurements::startCost)
                 .ifPresent(cost -> planner.rounds.learn(index, cost));
+        planner.catchUp.learn(
+                index,
+                Optional.ofNullable(delta.observation().measurements())
+                        .map(Measurements::transfers)
+                        .orElse(Transfers.NONE));
+        if (delta.observation().result() == ExitCode.VALID) {
+            planner.sizes.learnValid(index);
+        }
         if (!entries.isEmpty()) {
             planner.corpus.keep(entries);
         }

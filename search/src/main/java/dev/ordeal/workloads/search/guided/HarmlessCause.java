@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /// Why a try got no verdict although it hides no violation.
 enum HarmlessCause {
-    /// A calibration try has a number of nodes with which the system does not start.
+    /// A calibration try has a number of nodes with which the system does not start, or values or keys that it does not take.
     UNSUPPORTED_SIZE(""),
 
     /// The faults let too few operations through.

@@ -187,7 +187,8 @@ public final class MergedSearch {
                 Math.max(one.leftOutEvents(), other.leftOutEvents()),
                 Math.max(one.secondsLeft(), other.secondsLeft()),
                 hasLists ? SerialSummary.of(account) : serial.orElse(null),
-                account);
+                account,
+                one.state().plus(other.state()));
     }
 
     private static SearchBounds.Cell sum(SearchBounds.Cell one, SearchBounds.Cell other) {

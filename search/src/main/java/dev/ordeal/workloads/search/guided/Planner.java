@@ -32,6 +32,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,8 @@ final class Planner {
     final @Nullable ApplicationPlanner application;
 
     final RoundPlanner rounds;
+    final StateSizes sizes;
+    final CatchUpPlanner catchUp;
 
     /// After [#learnFinding], it may lack the faults that restart a node.
     private Space space;
@@ -74,6 +77,8 @@ final class Planner {
         this.space = space;
         swarm = new Swarm(space);
         rounds = new RoundPlanner(space, swarm, events);
+        sizes = new StateSizes(space, swarm);
+        catchUp = new CatchUpPlanner(space, swarm, sizes, events);
         crashesFirstStart = Tolerance.bearsCrashInFirstStart(space.system());
         experiments =
                 new ExperimentList(
@@ -111,6 +116,11 @@ final class Planner {
             leavesOutRestarts = true;
             space = space.withoutRestarts();
         }
+    }
+
+    /// Whether some of its tries keep a node away until it needs a snapshot.
+    boolean aimsAtTransfers() {
+        return application == null && CatchUpPlanner.isPossibleIn(space);
     }
 
     int surveys() {
@@ -197,6 +207,19 @@ final class Planner {
                     new Candidate(space.around(), space.around().spec().time().toNanos());
             return index == surveys() ? finding : variant(finding, rng);
         }
+        Optional<StateSizes.Trial> trial = sizes.findTrial(index);
+        if (trial.isPresent()) {
+            return sizes.plan(trial.get());
+        }
+        if (catchUp.plans(index, space)) {
+            int nodes = drawnNodes(rng);
+            return catchUp.draw(
+                    space,
+                    nodes < 3 ? space.base().nodes() : nodes,
+                    electionNanos,
+                    hadFailover,
+                    rng);
+        }
         if (rounds.plans(index)) {
             return rounds.draw(index, drawnNodes(rng), drawnUnit(rng), rng);
         }
@@ -263,7 +286,12 @@ final class Planner {
 
     private Candidate fresh(Rng rng) {
         long unit = drawnUnit(rng);
-        Candidate load = swarm.drawn(drawnNodes(rng), unit, rng);
+        OptionalInt keys = sizes.drawKeys(Weights.MANY_KEYS_PERCENT, rng);
+        Candidate drawn = swarm.drawn(drawnNodes(rng), unit, keys, rng);
+        Candidate load =
+                new Candidate(
+                        sizes.withDrawnValueSize(drawn.whole(), Weights.LONG_VALUES_PERCENT, rng),
+                        drawn.endNanos());
         return withStrikes(load, window(load, 0, load.endNanos(), unit, rng));
     }
 

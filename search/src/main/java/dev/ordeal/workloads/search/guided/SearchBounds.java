@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param leftOutEvents the kinds of event that came after too many others of their sort, and are in no cell
 /// @param secondsLeft about how long the pending races, retries and first pass would take; 0 if that is unknown
 /// @param serial null unless the serial check is on
+/// @param state empty for applications, and in the files of earlier releases
 /// @param account empty in the files of earlier releases
 public record SearchBounds(
         long activeNanos,
@@ -33,12 +34,14 @@ public record SearchBounds(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) int leftOutEvents,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) long secondsLeft,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialSummary serial,
-        Account account) {
+        Account account,
+        StateSummary state) {
     private static final int MAX_UNREACHED = 4;
     private static final int MAX_TIMERS = 8;
 
     public SearchBounds {
         account = Objects.requireNonNullElse(account, Account.EMPTY);
+        state = Objects.requireNonNullElse(state, StateSummary.NONE);
     }
 
     /// One combination of service, kind of event and fault.
@@ -70,7 +73,8 @@ public record SearchBounds(
                 leftOutEvents,
                 seconds,
                 serial,
-                account);
+                account,
+                state);
     }
 
     private List<String> ofCombinations() {

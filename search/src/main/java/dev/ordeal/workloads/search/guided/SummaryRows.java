@@ -56,6 +56,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
         notTried().ifPresent(lines::add);
         if (bounds != null) {
             names("Faults that were off: ", bounds.faultsOff()).ifPresent(lines::add);
+            lines.addAll(bounds.state().lines());
             timeLeft(bounds)
                     .ifPresent(time ->
                             lines.add(

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /// Draws what a try has beside its strikes: its load, its settings, and the speed and kind of its machines.
@@ -55,7 +56,11 @@ final class Swarm {
 
     /// A try with the usual settings on quick machines, whose clients notice soon when the system answers again.
     Candidate calm(int nodes, long lengthNanos) {
-        Size size = new Size(nodes, 10 * nodes, 20, 3, lengthNanos, SECOND);
+        return calm(nodes, lengthNanos, 20, 3);
+    }
+
+    Candidate calm(int nodes, long lengthNanos, long rate, int keys) {
+        Size size = new Size(nodes, 10 * nodes, rate, keys, lengthNanos, SECOND);
         RunSpec spec = spec(size, base.seed(), base.options());
         return new Candidate(
                 scenario(spec, OperationMix.CHANGES, Timing.CALM), spec.time().toNanos());
@@ -63,6 +68,11 @@ final class Swarm {
 
     /// Its load is twice as long as it runs, so that it has room for new tails.
     Candidate drawn(int nodes, long electionNanos, Rng rng) {
+        return drawn(nodes, electionNanos, OptionalInt.empty(), rng);
+    }
+
+    /// @param keys empty: a few
+    Candidate drawn(int nodes, long electionNanos, OptionalInt keys, Rng rng) {
         long length =
                 space.either(
                         Space.Part.TIME,
@@ -85,7 +95,7 @@ final class Swarm {
                         nodes,
                         nodes * clientsOfNode,
                         rate,
-                        (int) rng.logBetween(1, 16),
+                        keys.orElseGet(() -> (int) rng.logBetween(1, 16)),
                         2 * length,
                         timeout);
         Map<String, String> options = drawnOptions(rng);
@@ -155,6 +165,30 @@ final class Swarm {
                 first.with(spec, RunPlan.of(spec, periods))
                         .withTiming(Objects.requireNonNull(first.timing()).withLaterRounds(later)),
                 endNanos);
+    }
+
+    /// Gives a [drawn][#drawn] try another load, and as many clients as a try may have.
+    ///
+    /// @param settings replace the drawn ones, but not those that the user has given
+    Scenario inPeriods(
+            Candidate drawn, List<RunPlan.Period> periods, Map<String, String> settings) {
+        RunSpec old = drawn.whole().spec();
+        Map<String, String> options = new TreeMap<>(old.options());
+        options.putAll(settings);
+        options.putAll(base.options());
+        Size size =
+                new Size(
+                        old.nodes(),
+                        old.nodes() * MOST_CLIENTS_OF_NODE,
+                        Math.max(1, Math.round(periods.getFirst().rate())),
+                        periods.stream()
+                                .mapToInt(it -> it.firstKey() + it.keys())
+                                .max()
+                                .orElseThrow(),
+                        periods.getLast().toNanos(),
+                        old.timeout().toNanos());
+        RunSpec spec = spec(size, old.seed(), options);
+        return drawn.whole().with(spec, RunPlan.of(spec, periods));
     }
 
     private static OperationMix drawnMix(Rng rng) {

@@ -96,6 +96,21 @@ record TryResult(
                 .toList();
     }
 
+    /// The same try, in which whatever went wrong only rules out the size that it has tried.
+    TryResult rulingOutItsSize() {
+        return new TryResult(
+                observation.excused(HarmlessCause.UNSUPPORTED_SIZE).with(Map.of()),
+                List.of(),
+                Map.of(),
+                List.of(),
+                Map.of(),
+                cut,
+                usedFiles,
+                notes,
+                tested,
+                syscalls);
+    }
+
     boolean didNotStart() {
         return cut == Outcome.Cause.NOT_STARTED || cut == Outcome.Cause.UNANSWERED;
     }

@@ -16,6 +16,9 @@ public final class Weights {
     public static final int AROUND_NEW_SEED_PERCENT = 30;
     public static final int AROUND_BRANCH_PERCENT = 70;
 
+    public static final int LONG_VALUES_PERCENT = 15;
+    public static final int MANY_KEYS_PERCENT = 8;
+
     /// How often each number of nodes is drawn. Three show most of what five do, and cost less.
     public static final List<Integer> NODE_COUNTS =
             List.of(3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 4, 1, 1, 1, 1);
@@ -122,6 +125,23 @@ public final class Weights {
     public static final int ROLLING_LEADER_PERCENT = 70;
     public static final List<String> ROLLING_KINDS =
             List.of("kill", "kill", "kill", "partition", "pause");
+
+    // CatchUpPlanner and CatchUpStrikes
+    public static final int CATCH_UP_LONG_VALUES_PERCENT = 50;
+    public static final int CATCH_UP_MANY_KEYS_PERCENT = 40;
+    public static final int CATCH_UP_SMALLEST_SETTING_PERCENT = 75;
+    public static final int CATCH_UP_WRITES_IN_TRANSFER_PERCENT = 50;
+    public static final int CATCH_UP_EMPTY_PERCENT = 50;
+    public static final int CATCH_UP_LOSS_PERCENT = 60;
+    public static final int CATCH_UP_EARLY_LOSS_PERCENT = 50;
+    public static final int CATCH_UP_SENDER_PERCENT = 40;
+    public static final int CATCH_UP_LATER_CALL_PERCENT = 30;
+    public static final int CATCH_UP_MAX_OCCURRENCE = 4;
+    public static final List<Integer> CATCH_UP_INTERRUPTION_COUNTS = List.of(0, 1, 1, 2, 2, 3, 4);
+    public static final List<String> CATCH_UP_ABSENCES =
+            List.of("kill", "kill", "partition", "pause");
+    public static final List<String> CATCH_UP_INTERRUPTIONS =
+            List.of("kill", "kill", "power", "power", "partition", "pause");
 
     // DefinedSteps
     public static final int DEFINED_STEPS = 20;

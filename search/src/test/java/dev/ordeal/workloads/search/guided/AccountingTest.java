@@ -202,7 +202,8 @@ final class AccountingTest {
                             new EpisodeResults(episodes.size(), reached, ""),
                             lesson,
                             null,
-                            List.of());
+                            List.of(),
+                            null);
             Observation seen =
                     new Observation(
                             ExitCode.VALID,

@@ -105,7 +105,8 @@ final class ApplicationPlannerTest {
                                 EpisodeResults.NONE,
                                 null,
                                 null,
-                                List.of());
+                                List.of(),
+                                null);
                 search.learn(
                         search.delta(new Observation(result, "", "", 1, 0, Map.of(), measured)));
             }

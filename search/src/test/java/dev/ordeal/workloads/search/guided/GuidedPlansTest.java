@@ -342,7 +342,8 @@ final class GuidedPlansTest {
                         null,
                         null,
                         List.of("kill all", "partition one"),
-                        List.of());
+                        List.of(),
+                        null);
         search.learn(
                 search.delta(new Observation(ExitCode.VALID, "", "", 1, 0, Map.of(), measured)));
 

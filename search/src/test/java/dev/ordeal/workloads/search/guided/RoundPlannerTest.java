@@ -45,7 +45,7 @@ final class RoundPlannerTest {
         Measurements measured =
                 new Measurements(
                         1, 1, 1, List.of(), List.of(), List.of(), null, cost, null, null, null,
-                        null, List.of());
+                        null, List.of(), null);
         List<Scenario> plans = new ArrayList<>();
         while (plans.size() < count) {
             Scenario plan = search.plan(search.tries());

@@ -1,0 +1,28 @@
+package dev.ordeal.nemesis.fault;
+
+import dev.ordeal.checker.api.Internal;
+import java.util.Optional;
+import java.util.Set;
+
+/// Kills a node that never returns, so that the healing and the final reads depend on all the others. Only a search has it.
+@Internal
+public record KillForGood() implements OwnFault {
+
+    /// How `tolerates` names it.
+    public static final String NAME = "kill:for-good";
+
+    @Override
+    public Traits traits() {
+        return new Traits("kill", Target.ONE, Kill.LASTING, Set.of(Control.KILL)).drawn(false);
+    }
+
+    @Override
+    public String variant() {
+        return "for-good";
+    }
+
+    @Override
+    public Optional<Course> aim(Choice choice) {
+        return Choice.hit(Target.ONE.victims(choice), Injection.Lost::new);
+    }
+}

@@ -1,0 +1,37 @@
+package dev.ordeal.nemesis.fault;
+
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.nemesis.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The absences after which a node that was far behind must lead. Reads are usually answered by the leader, so only then do clients see
+/// the data that this node got when it caught up.
+///
+/// ```
+///            0      returns   needed   leads    end
+/// laggard    |-away-|
+/// minority                    |--away--|              every write now needs the laggard
+/// another                              |--away--|     only the laggard has those writes, so only it can be elected
+/// ```
+///
+/// A majority runs at every time, and it does not matter which node led at first. The times may have any unit.
+@Internal
+public record Takeover(long returns, long needed, long leads, long end) {
+
+    public record Absence(NodeId node, long from, long to) {}
+
+    /// Returns the absences, in the order in which they begin.
+    ///
+    /// @param nodes at least three, the laggard first. The last one is away last
+    public List<Absence> absences(List<NodeId> nodes) {
+        int minority = (nodes.size() - 1) / 2;
+        List<Absence> absences = new ArrayList<>();
+        absences.add(new Absence(nodes.getFirst(), 0, returns));
+        nodes.subList(1, 1 + minority)
+                .forEach(node -> absences.add(new Absence(node, needed, leads)));
+        nodes.subList(nodes.size() - minority, nodes.size())
+                .forEach(node -> absences.add(new Absence(node, leads, end)));
+        return absences;
+    }
+}

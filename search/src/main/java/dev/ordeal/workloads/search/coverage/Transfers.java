@@ -1,0 +1,205 @@
+package dev.ordeal.workloads.search.coverage;
+
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
+import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
+import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.nemesis.system.LogRules;
+import dev.ordeal.virtual.protocol.Shapes;
+import dev.ordeal.virtual.world.Event;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The transfers of a snapshot to a node that was away, in one try. A transfer shows in a line of a log, or in the traffic: the node gets
+/// large messages of a sort that nodes never get otherwise, and then renames a file that no start renames.
+///
+/// @param logged the number of those that a log has shown
+/// @param inTraffic the number of the others
+/// @param events the kinds of event during the transfers, at which later tries can strike. One that recurs, as that of a chunk does, is listed several times
+public record Transfers(int logged, int inTraffic, List<String> events) implements Serializable {
+
+    public static final Transfers NONE = new Transfers(0, 0, List.of());
+
+    /// What common libraries log. A restarted node also "loads" or "restores" its own snapshot, so those words are missing.
+    private static final Pattern USUAL_LINES =
+            Pattern.compile(
+                    "(?i)\\b(install(s|ed|ing)?|receiv(es|ed|ing)|sen(ds|t|ding)) ((an?|the|remote|incoming|database|merged) )*snapshot|\\bfull (re)?sync");
+
+    /// How long after its return a node may still get a snapshot because of its absence.
+    private static final long CATCH_UP_NANOS = 10_000_000_000L;
+
+    private static final int MIN_MESSAGE_BYTES = 256;
+    private static final int MAX_EVENTS = 24;
+    private static final int MAX_REPETITIONS = 3;
+
+    /// A node may be behind from the beginning of a fault until it has had time to catch up.
+    private record Lag(String node, long fromNanos, long toNanos) {
+
+        boolean includes(String machine, long nanos) {
+            return node.equals(machine) && nanos >= fromNanos && nanos < toNanos;
+        }
+    }
+
+    /// Finds the transfers of a run.
+    ///
+    /// @param lines the [rules][LogRules] for the lines that show one; empty: the usual lines and the traffic count
+    public static Transfers find(History history, List<Event> events, List<String> lines) {
+        List<Lag> lags = findLags(history);
+        if (lags.isEmpty()) {
+            return NONE;
+        }
+        Pattern pattern = lines.isEmpty() ? USUAL_LINES : LogRules.anyOf(lines);
+        List<Event> logs =
+                events.stream()
+                        .filter(event -> !event.line().isEmpty())
+                        .filter(event -> pattern.matcher(event.line()).find())
+                        .toList();
+        List<Event> unusual = findUnusualMessages(events, lags);
+        List<Event> rareWork = findRareWork(events, Features.phaseNanos(history, RunPhase.LOAD));
+        // Each transfer is known by the event that shows it, because the lags of a node overlap.
+        Set<Event> logged = new HashSet<>();
+        Set<Event> inTraffic = new HashSet<>();
+        List<String> kinds = new ArrayList<>();
+        for (Lag lag : lags) {
+            List<Event> messages =
+                    unusual.stream().filter(it -> lag.includes(it.peer(), it.nanos())).toList();
+            Optional<Event> line = findLine(lag, logs);
+            Optional<Event> rename =
+                    messages.stream()
+                            .findFirst()
+                            .flatMap(first -> findRename(lag, first, rareWork));
+            if (line.isPresent()) {
+                logged.add(line.get());
+            } else if (rename.isPresent() && lines.isEmpty() && logs.isEmpty()) {
+                inTraffic.add(rename.get());
+            } else {
+                continue;
+            }
+            List<Event> signs = Stream.concat(line.stream(), rename.stream()).toList();
+            kinds.addAll(findKindsDuring(lag, messages, signs, rareWork));
+        }
+        return new Transfers(
+                logged.size(), inTraffic.size(), kinds.stream().limit(MAX_EVENTS).toList());
+    }
+
+    private static List<Lag> findLags(History history) {
+        Map<Object, List<FaultInjected>> inForce = new HashMap<>();
+        List<Lag> lags = new ArrayList<>();
+        for (NemesisEvent event : history.nemesis()) {
+            if (event instanceof FaultInjected injected) {
+                inForce.computeIfAbsent(injected.fault().strike(), id -> new ArrayList<>())
+                        .add(injected);
+            } else if (event instanceof FaultLifted lifted
+                    && !lifted.fault().kind().equals("chore")) {
+                for (FaultInjected injected :
+                        inForce.getOrDefault(lifted.fault().strike(), List.of())) {
+                    long until = lifted.timeNanos() + CATCH_UP_NANOS;
+                    nodesAway(injected)
+                            .forEach(node -> lags.add(new Lag(node, injected.timeNanos(), until)));
+                }
+            }
+        }
+        return lags;
+    }
+
+    /// Those that a fault names, or else those that have lost the most links.
+    private static List<String> nodesAway(FaultInjected fault) {
+        Map<String, Long> cuts =
+                fault.cut().stream()
+                        .collect(Collectors.groupingBy(link -> link.to(), Collectors.counting()));
+        long most = cuts.values().stream().max(Long::compare).orElse(0L);
+        return cuts.isEmpty()
+                ? fault.nodes()
+                : cuts.keySet().stream()
+                        .filter(it -> cuts.getOrDefault(it, 0L) == most)
+                        .sorted()
+                        .toList();
+    }
+
+    private static List<Event> findUnusualMessages(List<Event> events, List<Lag> lags) {
+        List<Event> toLaggards = new ArrayList<>();
+        Set<String> usualSorts = new HashSet<>();
+        for (Event event : events) {
+            if (event.kind().startsWith(Event.SEND + " ")) {
+                if (lags.stream().noneMatch(lag -> lag.includes(event.peer(), event.nanos()))) {
+                    usualSorts.add(Shapes.withoutSize(event.kind()));
+                } else if (isLarge(event.kind())) {
+                    toLaggards.add(event);
+                }
+            }
+        }
+        toLaggards.removeIf(event -> usualSorts.contains(Shapes.withoutSize(event.kind())));
+        return toLaggards;
+    }
+
+    /// The lines and disk calls of kinds that did not occur in the first start, with its election and its first writes.
+    private static List<Event> findRareWork(List<Event> events, long loadNanos) {
+        Set<String> ofStart =
+                events.stream()
+                        .filter(event -> event.nanos() < loadNanos)
+                        .map(Event::recurringKind)
+                        .collect(Collectors.toSet());
+        return events.stream()
+                .filter(event -> !Event.isMessage(event.kind()))
+                .filter(event -> !ofStart.contains(event.recurringKind()))
+                .toList();
+    }
+
+    /// The kind of a message ends with the bound of its size, unless it is a piece of a stream.
+    private static boolean isLarge(String kind) {
+        String bound = kind.substring(kind.lastIndexOf('<') + 1);
+        return !bound.matches("\\d{1,9}") || Integer.parseInt(bound) > MIN_MESSAGE_BYTES;
+    }
+
+    /// Prefers a line of the receiver, because one of a sender does not tell whom it is about.
+    private static Optional<Event> findLine(Lag lag, List<Event> logs) {
+        List<Event> during =
+                logs.stream().filter(it -> lag.includes(lag.node, it.nanos())).toList();
+        return during.stream()
+                .filter(line -> line.machine().equals(lag.node))
+                .findFirst()
+                .or(() -> during.stream().findFirst());
+    }
+
+    private static Optional<Event> findRename(Lag lag, Event firstMessage, List<Event> events) {
+        return events.stream()
+                .filter(event -> event.nanos() > firstMessage.nanos())
+                .filter(event -> lag.includes(event.machine(), event.nanos()))
+                .filter(event -> event.kind().startsWith("rename "))
+                .findFirst();
+    }
+
+    /// The unusual messages, and what the receiver logs and writes from the first of them to the last sign of the transfer.
+    private static List<String> findKindsDuring(
+            Lag lag, List<Event> messages, List<Event> signs, List<Event> events) {
+        long to = signs.stream().mapToLong(Event::nanos).max().orElseThrow();
+        List<Event> before = messages.stream().filter(message -> message.nanos() <= to).toList();
+        long from =
+                Stream.concat(before.stream(), signs.stream())
+                        .mapToLong(Event::nanos)
+                        .min()
+                        .orElse(to);
+        Lag transfer = new Lag(lag.node, from, to + 1);
+        Map<String, Integer> counts = new HashMap<>();
+        return Stream.of(
+                        signs.stream(),
+                        before.stream(),
+                        events.stream()
+                                .filter(event -> transfer.includes(event.machine(), event.nanos())))
+                .flatMap(some -> some)
+                .distinct()
+                .map(Event::recurringKind)
+                .filter(kind -> counts.merge(kind, 1, Integer::sum) <= MAX_REPETITIONS)
+                .toList();
+    }
+}
