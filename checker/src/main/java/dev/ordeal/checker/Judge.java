@@ -40,34 +40,36 @@ public final class Judge {
     public Judgement judge(RunRecord run, Bounds bounds) {
         List<Finding> findings = new ArrayList<>();
         findings.add(Assumptions.check(run));
-        RecordCheck whole = RecordCheck.of(run);
-        if (!whole.isWhole()) {
+        RecordCheck recordCheck = RecordCheck.of(run);
+        if (!recordCheck.isWhole()) {
             // The first finding gives the verdict its sentence: why a history is empty or short
             // says more than that it is.
-            boolean isCause = run.history().size() == 0 || whole.failure().isPresent();
-            findings.add(isCause ? 0 : 1, whole.finding());
+            boolean isCause = run.history().size() == 0 || recordCheck.failure().isPresent();
+            findings.add(isCause ? 0 : 1, recordCheck.finding());
         }
         Checks checks = new Checks(engine);
         for (String check : run.checks()) {
-            if (!whole.applies(check)) {
+            if (!recordCheck.applies(check)) {
                 continue;
             }
             try {
-                findings.add(whole.limited(check(check, checks, run, bounds)));
+                findings.add(recordCheck.limited(check(check, checks, run, bounds)));
             } catch (IllegalArgumentException e) {
                 findings.add(Finding.undecided(check, String.valueOf(e.getMessage())));
             }
         }
         findings.replaceAll(new IncidentReview(run.history())::review);
-        findings.sort(Comparator.comparingInt(Judge::place));
+        findings.sort(Comparator.comparingInt(Judge::rankFinding));
         boolean explain = !run.nodes().isEmpty() && findings.stream().anyMatch(Finding::isViolated);
-        List<Finding> all = explain ? explained(findings, run, checks.committed(run)) : findings;
-        return new Judgement(CutOffNodes.named(worstFirst(all), run.history()));
+        List<Finding> explained =
+                explain ? explainUnknownOutcomes(findings, run, checks.committed(run)) : findings;
+        return new Judgement(CutOffNodes.named(moveWorstToFront(explained), run.history()));
     }
 
-    /// A mistake inside the nodes violates several checks. The violation that matters most to clients then gives the verdict its
-    /// sentence. Otherwise the checks keep their order, on which the ids of their bugs depend.
-    private static List<Finding> worstFirst(List<Finding> findings) {
+    /// Moves the violation that matters most to clients to the front, where it gives the verdict its sentence. It does so only if an
+    /// internal check is violated, because a mistake inside the nodes violates several checks. Otherwise the checks keep their
+    /// order, on which the ids of their bugs depend.
+    private static List<Finding> moveWorstToFront(List<Finding> findings) {
         List<Finding> violated = findings.stream().filter(Finding::isViolated).toList();
         if (violated.stream().map(Finding::check).noneMatch(CheckRole.INTERNAL_CHECKS::contains)) {
             return findings;
@@ -76,8 +78,9 @@ public final class Judge {
         return new Judgement(findings).startingWith(worst.check()).findings();
     }
 
-    /// Causes come before their effects: a node that ended may have lost data, and a broken rule says why there was no progress.
-    private static int place(Finding finding) {
+    /// Returns the finding's sort key. Causes come before their effects: a node that ended may have lost data, and a broken rule
+    /// says why there was no progress.
+    private static int rankFinding(Finding finding) {
         return switch (finding.check()) {
             case Assumptions.NAME, RecordCheck.NAME -> 0;
             case NodeFailures.NAME -> finding.verdict() instanceof Verdict.Violated ? 1 : 2;
@@ -87,7 +90,7 @@ public final class Judge {
     }
 
     /// Adds the nodes' records of operations without a response. This changes no verdict.
-    private static List<Finding> explained(
+    private static List<Finding> explainUnknownOutcomes(
             List<Finding> findings, RunRecord run, Committed committed) {
         UnknownOutcomes outcomes = new UnknownOutcomes(run.history(), committed);
         List<Finding> explained = new ArrayList<>();
@@ -145,7 +148,7 @@ public final class Judge {
         }
     }
 
-    /// A check that compared nothing does not hold.
+    /// Makes the finding of a check that compared nothing undecided. If nobody asked for the check, only its sentence changes.
     private static Finding requireComparison(Finding finding) {
         // The mistakes of a run say whether it should have had a failover.
         if (!finding.isNotExercised()

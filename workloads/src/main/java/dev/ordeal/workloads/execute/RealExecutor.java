@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /// Runs plans in real time: on processes, in network namespaces or containers, or on attached nodes.
 record RealExecutor(Cancellation cancellation) implements Executor {
-    /// Real nodes need directories, so the run has a temporary record.
+    /// Runs and judges a plan, and keeps no record. Real nodes need directories, so the run uses a temporary one.
     @Override
     public Outcome run(Scenario plan) {
         try {
@@ -56,6 +56,7 @@ record RealExecutor(Cancellation cancellation) implements Executor {
         }
     }
 
+    /// Creates the cluster, runs the session's plan on it, closes the cluster, and judges the record.
     @Override
     public JudgedRun record(Session session) {
         return session.recordOrCleanUp(() -> {
@@ -67,9 +68,9 @@ record RealExecutor(Cancellation cancellation) implements Executor {
             try (hurry;
                     DiskWatch disk = new DiskWatch(session.directory().path())) {
                 try {
-                    runWatched(session, cluster, disk, loop, originNanos);
+                    runWatchingEnvironment(session, cluster, disk, loop, originNanos);
                 } finally {
-                    close(cluster, session);
+                    closeCluster(cluster, session);
                 }
             }
             RecordDigests.write(session.directory());
@@ -79,7 +80,7 @@ record RealExecutor(Cancellation cancellation) implements Executor {
     }
 
     /// Runs the plan, and passes the failures of the engine, the disk and Ordeal's own process to the runner.
-    private void runWatched(
+    private void runWatchingEnvironment(
             Session session, Cluster cluster, DiskWatch disk, EventLoop loop, long originNanos) {
         session.withRunner(
                 new HistoryWriter(disk.open(session.directory().history())),
@@ -87,19 +88,19 @@ record RealExecutor(Cancellation cancellation) implements Executor {
                 loop,
                 originNanos,
                 runner -> {
-                    Consumer<Incident> onLoop =
+                    Consumer<Incident> recordOnLoop =
                             incident -> loop.after(0, () -> runner.recordIncident(incident));
                     cluster.onIncident(runner::recordIncident);
-                    disk.start(onLoop);
-                    SuspensionWatch suspensions = new SuspensionWatch(onLoop);
+                    disk.start(recordOnLoop);
+                    SuspensionWatch suspensions = new SuspensionWatch(recordOnLoop);
                     try (suspensions) {
                         startAndRun(session, runner, loop);
                     }
                 });
     }
 
-    /// The record is complete by now, so a failure here does not cost the run its verdict.
-    private static void close(Cluster cluster, Session session) {
+    /// Closes the cluster. A failure is only a warning, because the record is complete and can still be judged.
+    private static void closeCluster(Cluster cluster, Session session) {
         try {
             cluster.close();
         } catch (RuntimeException e) {
@@ -108,6 +109,7 @@ record RealExecutor(Cancellation cancellation) implements Executor {
         }
     }
 
+    /// Prepares the images, starts the cluster, warms it up if the rate is still to be chosen, and runs the remaining phases.
     private void startAndRun(Session session, Runner runner, EventLoop loop) {
         Cancellation.Registration interrupt =
                 cancellation.onCancel(() -> loop.after(0, runner::interrupt));
@@ -135,7 +137,7 @@ record RealExecutor(Cancellation cancellation) implements Executor {
         }
     }
 
-    /// Tells the rate and the clients, if the run has chosen one of them.
+    /// Tells the user the rate and the number of clients, if the run has chosen either of them.
     private static void announceLoad(Session session, boolean hasChosenRate) {
         RunSpec spec = session.plan().spec();
         if (hasChosenRate || SpareClients.removedFrom(session.plan()).clients() < spec.clients()) {

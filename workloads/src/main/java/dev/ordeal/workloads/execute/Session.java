@@ -174,7 +174,7 @@ public final class Session {
         withRunner(new HistoryWriter(directory.history()), cluster, time, originNanos, driver);
     }
 
-    /// The same with a given writer of the history, which it closes.
+    /// Stores the plan, and lets `driver` run a [Runner] that writes to `history`. Closes `history` afterwards.
     void withRunner(
             HistoryWriter history,
             Cluster cluster,
@@ -192,12 +192,12 @@ public final class Session {
                             Patience.of(scenario).ofPrograms().isZero()
                                     ? null
                                     : draft -> UserChecks.runPrograms(directory, draft::writeTo));
-            Runnable endOfWatching =
-                    options.listeners().watcher().watch(time, runner, this::waitsFor);
+            Runnable stopWatching =
+                    options.listeners().watcher().watch(time, runner, this::describeWait);
             try {
                 driver.accept(runner);
             } finally {
-                endOfWatching.run();
+                stopWatching.run();
                 runner.close();
                 runner.extendedPlan().ifPresent(this::replan);
             }
@@ -242,8 +242,8 @@ public final class Session {
         return options.setup().clusters().create(scenario.spec().cluster(), spec, loop);
     }
 
-    /// What the start waits for, if not for the nodes.
-    private Optional<String> waitsFor() {
+    /// Returns what the start is waiting for besides the nodes, for the progress line.
+    private Optional<String> describeWait() {
         TestedSystem started = system;
         return started == null ? Optional.empty() : started.waitsFor();
     }

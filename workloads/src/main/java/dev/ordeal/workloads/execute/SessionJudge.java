@@ -8,8 +8,8 @@ import java.time.Duration;
 /// Judges the record of a session, and writes its reports. After a cancellation it takes only seconds, so that a large record may be
 /// undecided; `ordeal check` judges it again.
 record SessionJudge(Session session, Cancellation cancellation) {
-    /// The judge's time after an interrupt.
-    private static final Bounds HASTY =
+    /// The time limits for judging a run that was cancelled.
+    private static final Bounds BOUNDS_AFTER_CANCEL =
             Bounds.defaults()
                     .withTime(Duration.ofSeconds(2))
                     .withExplainTime(Duration.ofSeconds(1));
@@ -31,9 +31,10 @@ record SessionJudge(Session session, Cancellation cancellation) {
         return judgeUntilCancelled();
     }
 
+    /// Judges the record, and stops early if the run is cancelled meanwhile. A run that is already cancelled gets short time limits.
     private JudgedRun judgeUntilCancelled() {
         if (cancellation.isCancelled()) {
-            return judgeWithin(HASTY);
+            return judgeWithin(BOUNDS_AFTER_CANCEL);
         }
         Cancellation.Registration stop = cancellation.onCancel(Thread.currentThread()::interrupt);
         try (stop) {

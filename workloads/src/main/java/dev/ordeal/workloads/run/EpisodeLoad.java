@@ -44,7 +44,7 @@ final class EpisodeLoad implements Load {
     private CompletableFuture<Void> runEpisodes() {
         return runner.run(episodes)
                 .thenAccept(whyIncomplete -> {
-                    runner.keys().forEach(healing::alsoRead);
+                    runner.keys().forEach(healing::addFinalReadsOf);
                     stop.endLoad(whyIncomplete.orElse(LoadEnded.ON_TIME));
                 });
     }

@@ -102,7 +102,7 @@ final class Healing {
     }
 
     /// Adds a key that the plan's final reads may not cover.
-    void alsoRead(String key) {
+    void addFinalReadsOf(String key) {
         addFinalReads(workload.finalReads(key));
     }
 
@@ -110,17 +110,18 @@ final class Healing {
         moreReads.addAll(reads);
     }
 
-    /// Call it when all faults are lifted and all nodes have been restarted.
+    /// Waits for the cluster to answer, makes the final reads, and waits for the nodes to agree. Call it when all faults are lifted
+    /// and all nodes have been restarted.
     CompletableFuture<Void> run() {
         CompletableFuture<Void> reads =
                 scenario.endsWithLoad()
                         ? skipReads()
                         : awaitProgress()
                                 .thenCompose(healed -> awaitFollowers())
-                                .thenCompose(caughtUp -> readBack());
+                                .thenCompose(caughtUp -> settleAndRead());
         return reads.thenCompose(
                         read -> probes == null ? completedFuture(null) : probes.probeKeys())
-                .thenCompose(read -> agree(scheduler.nanos() + healingNanos));
+                .thenCompose(read -> awaitAgreement(scheduler.nanos() + healingNanos));
     }
 
     void close() {
@@ -147,12 +148,13 @@ final class Healing {
                         answered || probes == null ? completedFuture(null) : probes.awaitKinds());
     }
 
+    /// Waits until the followers have caught up with the change made after the load, if the run needs that.
     private CompletableFuture<Void> awaitFollowers() {
         String key = readiness.changedKey().orElse(null);
         if (key == null || !CatchUp.isNeeded(scenario, cluster)) {
             return completedFuture(null);
         }
-        alsoRead(key);
+        addFinalReadsOf(key);
         return new CatchUp(workload, cluster, clients, key).run(healingNanos);
     }
 
@@ -161,25 +163,29 @@ final class Healing {
         return completedFuture(null);
     }
 
-    private CompletableFuture<Void> readBack() {
+    /// Waits for open operations and for the pause before the final reads, and then makes those reads, in rounds if checks of the
+    /// user take part.
+    private CompletableFuture<Void> settleAndRead() {
         return polling.until(
                         polling.patience(spec.operationTimeout().toNanos() + SECOND), clients::idle)
-                .thenCompose(idle -> settle())
+                .thenCompose(idle -> waitToSettle())
                 .thenRun(clients::giveUp)
                 .thenCompose(settled ->
                         finalRounds == null
-                                ? finalPhase()
-                                : finalRounds.run(settle, this::finalPhase));
+                                ? runFinalReads()
+                                : finalRounds.run(settle, this::runFinalReads));
     }
 
-    private CompletableFuture<Void> finalPhase() {
+    /// Enters the final phase, and makes one round of final reads.
+    private CompletableFuture<Void> runFinalReads() {
         recorder.enter(RunPhase.FINAL);
         if (settlingReads != null) {
             return keys.readAll(readsOfKeysInUse(), settlingReads);
         }
         long began = scheduler.nanos();
         TemplateLoad templates = readiness.templates();
-        BooleanSupplier reads = templates == null ? finalReads()::advance : templates::advanceLast;
+        BooleanSupplier reads =
+                templates == null ? buildFinalReads()::advance : templates::advanceLast;
         long attemptNanos = spec.operationTimeout().toNanos() + SECOND;
         return polling.until(polling.patience(healingNanos), reads)
                 .thenCompose(answered ->
@@ -193,14 +199,14 @@ final class Healing {
     }
 
     /// Gives an application time for its queued work.
-    private CompletableFuture<?> settle() {
+    private CompletableFuture<?> waitToSettle() {
         // Polling is part of the schedule that stored plans repeat.
         return !cluster.sleepsWhenIdle() && settle.equals(Patience.settle(spec, RunRules.DEFAULT))
                 ? polling.until(polling.patience(settle.toNanos()), () -> false)
                 : FinalRounds.sleep(cluster, settle);
     }
 
-    /// Empty if any node may answer a final read.
+    /// Returns the nodes through which every key must be read; empty if any node may answer a final read.
     private List<NodeId> nodesToRead() {
         List<NodeId> nodes =
                 new ArrayList<>(workload.readsEveryNode() ? cluster.nodes() : List.of());
@@ -214,73 +220,76 @@ final class Healing {
         return keys.finalReads(planned);
     }
 
-    /// Every key is read several times, each time through another client, or through every node that has a client.
-    private UntilAnswered finalReads() {
+    /// Builds the final reads without sending them. Every key is read several times, each time through another client, or through
+    /// every node that has a client.
+    private UntilAnswered buildFinalReads() {
         Collection<Operation> reads = readsOfKeysInUse();
         List<NodeId> nodes = nodesToRead();
-        UntilAnswered all = new UntilAnswered(workload, clients);
+        UntilAnswered batch = new UntilAnswered(workload, clients);
         int rounds =
                 workload.own().isPresent() ? 1 : FINAL_READS; // The user's may change something.
         for (int round = 0; nodes.isEmpty() && round < rounds; round++) {
             int client = round;
             for (Operation read : reads) {
-                all.add(read, client++);
+                batch.add(read, client++);
             }
         }
         reads.forEach(read ->
                 nodes.stream()
                         .filter(node -> cluster.serves(node, read.f()))
-                        .forEach(node -> all.add(read, node)));
-        return all;
+                        .forEach(node -> batch.add(read, node)));
+        return batch;
     }
 
     /// Waits until all nodes that are not lost have applied the same entries, up to the same commit index, and are members again
     /// if a fault changed the members, or until the time limit.
-    private CompletableFuture<Void> agree(long untilNanos) {
+    private CompletableFuture<Void> awaitAgreement(long untilNanos) {
         if (!cluster.tellsLeaders()) {
             return completedFuture(null); // These nodes do not report what they have applied.
         }
         return cluster.status()
                 .thenCompose(nodes -> {
-                    boolean all = nodes.size() == cluster.nodes().size() - cluster.lost().size();
-                    long states = nodes.values().stream().map(Healing::applied).distinct().count();
-                    boolean done = all && states == 1;
-                    Set<NodeId> outside = done ? outside(nodes.values()) : Set.of();
-                    if (done && outside.isEmpty()) {
+                    boolean allReported =
+                            nodes.size() == cluster.nodes().size() - cluster.lost().size();
+                    long states =
+                            nodes.values().stream().map(Healing::appliedState).distinct().count();
+                    boolean done = allReported && states == 1;
+                    Set<NodeId> nonVoters = done ? findNonVoters(nodes.values()) : Set.of();
+                    if (done && nonVoters.isEmpty()) {
                         return completedFuture(null);
                     }
                     if (scheduler.nanos() < untilNanos) {
-                        return polling.pause().thenCompose(later -> agree(untilNanos));
+                        return polling.pause().thenCompose(later -> awaitAgreement(untilNanos));
                     }
-                    recordOutside(outside);
+                    recordNonVoters(nonVoters);
                     return completedFuture(null);
                 });
     }
 
-    private static List<Object> applied(NodeStatus node) {
+    private static List<Object> appliedState(NodeStatus node) {
         return List.of(node.appliedIndex(), node.commitIndex(), node.digest());
     }
 
-    private void recordOutside(Set<NodeId> outside) {
-        if (!outside.isEmpty()) {
-            String names = outside.stream().map(NodeId::name).collect(Collectors.joining(", "));
+    private void recordNonVoters(Set<NodeId> nonVoters) {
+        if (!nonVoters.isEmpty()) {
+            String names = nonVoters.stream().map(NodeId::name).collect(Collectors.joining(", "));
             String sentence =
                     "without a vote %s s after healing, though added again: %s"
                             .formatted(healingNanos / SECOND, names);
-            recorder.broken(new Breach("removed servers return", sentence, List.copyOf(outside)));
+            recorder.broken(new Breach("removed servers return", sentence, List.copyOf(nonVoters)));
         }
     }
 
-    /// The nodes that some node does not count as voters, after simulated faults that changed the members. Nobody guarantees how
-    /// long real nodes need to catch up.
-    private Set<NodeId> outside(Collection<NodeStatus> nodes) {
+    /// Returns the nodes that some node does not count as voters, after simulated faults that changed the members. It is empty for
+    /// real nodes, because nobody guarantees how long they need to catch up.
+    private Set<NodeId> findNonVoters(Collection<NodeStatus> nodes) {
         if (spec.cluster() != RunSpec.ClusterKind.SIM
                 || !scenario.plan().needs(Control.MEMBERSHIP)) {
             return Set.of();
         }
-        Set<NodeId> outside = new TreeSet<>(cluster.nodes());
-        outside.removeAll(cluster.lost());
-        outside.removeIf(it -> nodes.stream().allMatch(node -> node.voters().contains(it)));
-        return outside;
+        Set<NodeId> nonVoters = new TreeSet<>(cluster.nodes());
+        nonVoters.removeAll(cluster.lost());
+        nonVoters.removeIf(it -> nodes.stream().allMatch(node -> node.voters().contains(it)));
+        return nonVoters;
     }
 }

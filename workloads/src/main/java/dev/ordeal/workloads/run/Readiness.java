@@ -70,19 +70,21 @@ final class Readiness {
         return templates;
     }
 
+    /// Remembers the first node that ended unexpectedly during the start. This shortens the wait, and explains a failed start.
     void noteFailureAtStart(NemesisEvent.NodeFailed failure) {
         if (failure.hasEnded() && !failure.isRoutine() && endedAtStart == null) {
             endedAtStart = failure.at(scheduler.nanos());
         }
     }
 
-    /// Carries out the opening operation of each key, if the workload has one.
-    CompletableFuture<Void> open() {
+    /// Runs the opening operations of each key, if the workload has any, or the first commands of the test templates. Fails with a
+    /// [RunException] if they get no answer.
+    CompletableFuture<Void> runOpeningOperations() {
         if (workload.own().filter(OwnLoad::usesTemplates).isPresent()) {
             templates =
                     new TemplateLoad(
                             spec, cluster.testTemplates().orElseThrow(), clients, recorder);
-            return polling.until(startPatience(), templates::advanceFirst)
+            return polling.until(newStartTimeLimit(), templates::advanceFirst)
                     .thenAccept(opened -> requireAnswer(opened, "the first command"));
         }
         if (plan.episodes().isEmpty()) {
@@ -101,9 +103,9 @@ final class Readiness {
         UntilAnswered openings = new UntilAnswered(workload, clients);
         for (int key = first; key <= last; key++) {
             int client = key - 1;
-            workload.openings(workload.key(key)).forEach(it -> openings.add(it, client));
+            workload.openings(workload.key(key)).forEach(opening -> openings.add(opening, client));
         }
-        return polling.until(startPatience(), openings::advance)
+        return polling.until(newStartTimeLimit(), openings::advance)
                 .thenAccept(opened -> requireAnswer(opened, "the opening operations"));
     }
 
@@ -129,11 +131,11 @@ final class Readiness {
     CompletableFuture<Void> awaitFirstAnswers() {
         // A program that buffers its log may lead long before the line appears.
         boolean awaitsLeader = cluster.tellsLeaders() && !spec.findsLeaderInLogs();
-        return polling.until(startPatience(), () -> !awaitsLeader || leaders.last().isPresent())
+        return polling.until(newStartTimeLimit(), () -> !awaitsLeader || leaders.last().isPresent())
                 .thenCompose(led ->
                         templates == null
-                                ? demand(
-                                        startPatience(),
+                                ? sendUntilAnswered(
+                                        newStartTimeLimit(),
                                         0,
                                         /* afterFaults= */ false,
                                         demands.routeInTurn())
@@ -148,8 +150,9 @@ final class Readiness {
                                         : "a change and a read"));
     }
 
-    /// The time limit of a step of the start. Real nodes get more time while they make progress.
-    LongPredicate startPatience() {
+    /// Starts the time limit for one step of the start, and returns a test of whether it has expired at a given time. Real nodes get
+    /// more time while they make progress.
+    LongPredicate newStartTimeLimit() {
         if (spec.cluster() == RunSpec.ClusterKind.SIM) {
             return polling.patience(startTimeout.toNanos());
         }
@@ -164,21 +167,23 @@ final class Readiness {
         };
     }
 
-    /// Completes with whether all nodes became ready for the next round of faults, and the cluster answered in time.
+    /// Restarts the nodes that are down, and waits until the cluster is ready for the next round of faults. Completes with whether
+    /// all nodes reported their status and the cluster answered in time.
     CompletableFuture<Boolean> awaitRecovery(BooleanSupplier isLoadOver) {
         cluster.calm();
         LongPredicate isOver =
                 polling.patience(healingNanos())
                         .or(now -> isLoadOver.getAsBoolean() || !demands.canSpareSome());
         return cluster.restart()
-                .thenCompose(restarted -> allReportStatus(isOver))
+                .thenCompose(restarted -> awaitStatusOfAllNodes(isOver))
                 .thenCompose(reported ->
                         reported
                                 ? awaitAnswers(isOver, demands.routeInTurn())
                                 : completedFuture(false));
     }
 
-    private CompletableFuture<Boolean> allReportStatus(LongPredicate isOver) {
+    /// Polls until every node that is not lost reports its status. Completes with false if the time is over first.
+    private CompletableFuture<Boolean> awaitStatusOfAllNodes(LongPredicate isOver) {
         return cluster.status()
                 .thenCompose(nodes -> {
                     boolean done =
@@ -187,7 +192,7 @@ final class Readiness {
                                             == cluster.nodes().size() - cluster.lost().size();
                     return done || isOver.test(scheduler.nanos())
                             ? completedFuture(done)
-                            : polling.pause().thenCompose(later -> allReportStatus(isOver));
+                            : polling.pause().thenCompose(later -> awaitStatusOfAllNodes(isOver));
                 });
     }
 
@@ -204,17 +209,19 @@ final class Readiness {
 
     private CompletableFuture<Boolean> awaitAnswers(LongPredicate isOver, Demands.Routing routing) {
         return templates == null
-                ? demand(isOver, healingNanos() / 2, /* afterFaults= */ true, routing)
+                ? sendUntilAnswered(isOver, healingNanos() / 2, /* afterFaults= */ true, routing)
                 : polling.until(isOver, templates::advanceDrivers);
     }
 
-    /// The key on which [#awaitAnswers] has tried a change with success. For the user's own operations it is the first.
+    /// Returns the key that [#awaitAnswers] changed successfully. With the user's own operations, it is always the first key.
     Optional<String> changedKey() {
         return workload.own().isPresent() ? Optional.of(workload.key(1)) : demands.changedKey();
     }
 
+    /// Sends reads and changes until the cluster has answered them. Completes with false if the time is over first.
+    ///
     /// @param readsFirstNanos for how long a key is changed only after it was read
-    private CompletableFuture<Boolean> demand(
+    private CompletableFuture<Boolean> sendUntilAnswered(
             LongPredicate isOver,
             long readsFirstNanos,
             boolean afterFaults,
@@ -232,7 +239,7 @@ final class Readiness {
         return spec.cluster().healing().toNanos() + commandNanos();
     }
 
-    /// What test commands may take beyond the usual limits, if each runs once.
+    /// Returns the extra time that test commands get: one operation timeout for each command of the phase that has the most.
     private long commandNanos() {
         return workload.own()
                         .filter(own -> own.pace() != null)

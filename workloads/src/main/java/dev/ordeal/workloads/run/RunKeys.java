@@ -73,7 +73,7 @@ final class RunKeys {
 
     /// Makes sure that the keys have no data from before the run. Call it when the nodes have started, before any other operation.
     CompletableFuture<Void> avoidOldData() {
-        return oldData.avoid(readiness::startPatience).thenAccept(keys -> chosen = keys);
+        return oldData.avoid(readiness::newStartTimeLimit).thenAccept(keys -> chosen = keys);
     }
 
     /// What the run has done about data from before it; empty if it has found none.
@@ -107,7 +107,9 @@ final class RunKeys {
                                         cluster.scheduler()::nanos,
                                         this::takeFreshKey);
                     }
-                    return trial.hasChangedFirstKey() ? readiness.open() : completedFuture(null);
+                    return trial.hasChangedFirstKey()
+                            ? readiness.runOpeningOperations()
+                            : completedFuture(null);
                 });
     }
 

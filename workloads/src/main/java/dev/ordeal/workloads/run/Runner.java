@@ -102,7 +102,7 @@ public final class Runner {
                         probes.ofStrikes());
         load = Load.of(scenario, cluster, recorder, clients, timetable, healing);
         if (scenario.spec().stopOnViolation()) {
-            recorder.watchedBy(ViolationWatch.of(scenario, scheduler, this::endLoadAt));
+            recorder.watchedBy(ViolationWatch.of(scenario, scheduler, this::endLoadOnViolation));
         }
     }
 
@@ -127,7 +127,7 @@ public final class Runner {
                 cluster.start()
                         .thenRun(leaders::start)
                         .thenCompose(started -> keys.avoidOldData())
-                        .thenCompose(chosen -> readiness.open())
+                        .thenCompose(chosen -> readiness.runOpeningOperations())
                         .thenCompose(opened -> readiness.awaitFirstAnswers())
                         .thenCompose(answered -> keys.prepare())
                         .thenCompose(prepared -> clients.openIfSlow())
@@ -138,8 +138,8 @@ public final class Runner {
     /// Records what the cluster reports by itself: broken rules, planned deliveries, failed nodes and steps, and logs that exceed their limit.
     private void listenToCluster() {
         // Record it after the step that broke the rule, not in the middle of it.
-        Consumer<Breach> later = breach -> scheduler.after(0, () -> recorder.broken(breach));
-        var unused = cluster.breach().thenAccept(later);
+        Consumer<Breach> recordLater = breach -> scheduler.after(0, () -> recorder.broken(breach));
+        var unused = cluster.breach().thenAccept(recordLater);
         cluster.onPlannedDelivery(recorder::planned);
         cluster.onNodeFailure(this::recordNodeFailure);
         unused =
@@ -217,7 +217,8 @@ public final class Runner {
         var unused = scheduler.after(limit, stop::cutShort);
     }
 
-    private void endLoadAt(ViolationWatch.Seen seen) {
+    /// Records a violation that was seen during the load, and ends the load, unless it is already over.
+    private void endLoadOnViolation(ViolationWatch.Seen seen) {
         if (!stop.loadOver().isDone()) {
             violation = recorder.violation(seen);
             stop.endLoadEarly("a violation was seen");
@@ -244,7 +245,7 @@ public final class Runner {
         recorder.broken(new Breach(rule, sentence, List.of()));
     }
 
-    /// Closes the clients of a run that was cut short. Call it when the scheduler has stopped.
+    /// Releases what the final checks hold, and closes the clients if the run was cut short. Call it when the scheduler has stopped.
     public void close() {
         healing.close();
         if (recorder.phase() != RunPhase.END) {

@@ -35,9 +35,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/// Carries out the planned strikes. For each one it chooses the nodes, injects the fault, probes it, waits, lifts it, and probes
-/// again. Strikes that overlap in the plan are carried out side by side. The others follow one another, also if the one before
-/// took longer than planned: see [#due]. Foreground and background strikes ([Fault#isBackground]) do not wait for each other.
+/// Runs the planned strikes. For each one it chooses the nodes, injects the fault, probes it, waits, lifts it, and probes
+/// again. Strikes that overlap in the plan run concurrently. The others follow one another, also if the one before
+/// took longer than planned: see [#computeDueNanos]. Foreground and background strikes ([Fault#isBackground]) do not wait for each other.
 ///
 /// In real time, foreground strikes also wait for the cluster to recover: see [Bursts].
 /// On an [exact][Cluster#isExact] cluster no strike waits for another.
@@ -79,7 +79,7 @@ final class Strikes {
     private final List<Strike> made = new ArrayList<>();
     private final Map<Integer, String> inForce = new TreeMap<>();
 
-    /// What lifts a strike of the relay before its time, by its id.
+    /// For each strike of the relay, by its id, the future whose completion lifts it early.
     private final Map<Integer, CompletableFuture<Void>> reliefs = new HashMap<>();
 
     /// The ids of the strikes that have begun.
@@ -116,6 +116,7 @@ final class Strikes {
         this.triggers = new ArmedTriggers(cluster, over);
     }
 
+    /// Names the faults that are in force, joined by " + "; empty if there are none.
     Optional<String> inForce() {
         return Optional.of(String.join(" + ", inForce.values())).filter(it -> !it.isEmpty());
     }
@@ -141,12 +142,14 @@ final class Strikes {
         return !late.isEmpty();
     }
 
-    /// Call it before the nodes start.
+    /// Arms the triggers of the strikes that hit the first start. Call it before the nodes start.
     void armForStart() {
-        planned.stream().filter(Strikes::isOfStart).forEach(strike -> ofStart.add(make(strike)));
+        planned.stream()
+                .filter(Strikes::hitsFirstStart)
+                .forEach(strike -> ofStart.add(runStrike(strike)));
     }
 
-    private static boolean isOfStart(Strike strike) {
+    private static boolean hitsFirstStart(Strike strike) {
         return strike.trigger() != null && strike.trigger().inStart();
     }
 
@@ -159,32 +162,33 @@ final class Strikes {
         List<Strike> foreground = new ArrayList<>();
         List<Strike> background = new ArrayList<>();
         List<Strike> relay = new ArrayList<>();
-        List<CompletableFuture<?>> all = new ArrayList<>(ofStart);
+        List<CompletableFuture<?>> running = new ArrayList<>(ofStart);
         for (Strike strike : planned) {
             if (strike.trigger() == null) {
                 (runsInBackground(strike) ? background : foreground).add(strike);
             } else if (strike.trigger().inRelay() && cluster.isExact()) {
                 relay.add(strike);
                 finished.add(strike.id()); // The load is not extended for it.
-            } else if (!isOfStart(strike)) {
-                all.add(make(strike));
+            } else if (!hitsFirstStart(strike)) {
+                running.add(runStrike(strike));
             }
         }
-        all.add(new Relay(cluster, triggers, load, this::makeInRelay).run(relay, startedNanos));
-        all.add(
+        running.add(new Relay(cluster, triggers, load, this::runInRelay).run(relay, startedNanos));
+        running.add(
                 realTime
-                        ? new Bursts(load, recovery, this::inSuccessions)
+                        ? new Bursts(load, recovery, this::runInSequences)
                                 .run(foreground, startedNanos)
-                        : inSuccessions(foreground, startedNanos));
-        all.add(inSuccessions(background, startedNanos));
-        return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
+                        : runInSequences(foreground, startedNanos));
+        running.add(runInSequences(background, startedNanos));
+        return CompletableFuture.allOf(running.toArray(CompletableFuture[]::new))
                 .thenRun(() ->
                         planned.stream()
                                 .filter(strike -> begun.add(strike.id()))
                                 .forEach(strike -> recorder.skipped(strike, LOAD_OVER)));
     }
 
-    /// In real time, foreground strikes may come later than planned. One that is planned for exactly the same period waits with them.
+    /// Whether the strike runs independently of the foreground strikes. In real time those may be delayed, so a background fault
+    /// that is planned for exactly the same period as one of them runs in the foreground, too.
     private boolean runsInBackground(Strike strike) {
         return strike.fault().isBackground()
                 && !(realTime && planned.stream().anyMatch(other -> accompanies(strike, other)));
@@ -196,38 +200,44 @@ final class Strikes {
                 && other.durationNanos() == strike.durationNanos();
     }
 
+    /// Divides the strikes into sequences that do not overlap within themselves, and runs these sequences concurrently.
+    ///
     /// @param originNanos the time of the scheduler from which the planned times count
-    private CompletableFuture<Void> inSuccessions(List<Strike> strikes, long originNanos) {
+    private CompletableFuture<Void> runInSequences(List<Strike> strikes, long originNanos) {
         return CompletableFuture.allOf(
-                successions(strikes).stream()
-                        .map(succession -> oneByOne(succession.iterator(), originNanos, null))
+                divideIntoSequences(strikes).stream()
+                        .map(sequence -> runOneByOne(sequence.iterator(), originNanos, null))
                         .toArray(CompletableFuture[]::new));
     }
 
     /// Divides strikes into as few lists as possible, so that those of a list do not overlap in the plan. Each strike follows the one
     /// that ended first, whose nodes have had the longest time to recover. Simulated strikes whose nodes are known wait for no other,
     /// because they must repeat an earlier run.
-    private List<List<Strike>> successions(List<Strike> strikes) {
-        List<List<Strike>> successions = new ArrayList<>();
+    private List<List<Strike>> divideIntoSequences(List<Strike> strikes) {
+        List<List<Strike>> sequences = new ArrayList<>();
         strikes.stream()
                 .sorted(Comparator.comparingLong(Strike::atNanos))
                 .forEach(strike ->
-                        successions.stream()
-                                .filter(one -> !cluster.isExact())
-                                .filter(one -> !simulated || strike.course() == null)
-                                .filter(one -> latestEnd(one.getLast()) <= strike.atNanos())
-                                .min(Comparator.comparingLong(one -> latestEnd(one.getLast())))
+                        sequences.stream()
+                                .filter(sequence -> !cluster.isExact())
+                                .filter(sequence -> !simulated || strike.course() == null)
+                                .filter(sequence ->
+                                        latestEnd(sequence.getLast()) <= strike.atNanos())
+                                .min(
+                                        Comparator.comparingLong(
+                                                sequence -> latestEnd(sequence.getLast())))
                                 .ifPresentOrElse(
                                         free -> free.add(strike),
-                                        () -> successions.add(new ArrayList<>(List.of(strike)))));
-        return successions;
+                                        () -> sequences.add(new ArrayList<>(List.of(strike)))));
+        return sequences;
     }
 
     private static long latestEnd(Strike strike) {
         return strike.endNanos() + (strike.moment() == null ? 0 : MOMENT_BOUND);
     }
 
-    private CompletableFuture<Void> oneByOne(
+    /// Runs the remaining strikes one after the other, each when it is due, until the load is over.
+    private CompletableFuture<Void> runOneByOne(
             Iterator<Strike> strikes, long originNanos, @Nullable Lifted before) {
         if (load.isOver() || !strikes.hasNext()) {
             return completedFuture(null);
@@ -238,10 +248,11 @@ final class Strikes {
         return (followsRecovery
                         ? wait.awaitIfSlow(load)
                         : CompletableFuture.<Void>completedFuture(null))
-                .thenCompose(answered -> awaitTurn(strike, due(strike, originNanos, before), wait))
+                .thenCompose(answered ->
+                        awaitTurn(strike, computeDueNanos(strike, originNanos, before), wait))
                 .thenCompose(due -> prober.awaitTurn(strike))
-                .thenCompose(due -> load.isOver() ? completedFuture(0L) : makeWithRetries(strike))
-                .thenCompose(took -> oneByOne(strikes, originNanos, new Lifted(strike, took)));
+                .thenCompose(due -> load.isOver() ? completedFuture(0L) : runWithRetries(strike))
+                .thenCompose(took -> runOneByOne(strikes, originNanos, new Lifted(strike, took)));
     }
 
     /// Waits until a strike is due. In simulated time, one that has yet to choose its nodes comes later by the time that probes and
@@ -257,11 +268,11 @@ final class Strikes {
                                 : completedFuture(null));
     }
 
-    /// A short plan may have only one strike of a kind, and on a busy machine that one may find no leader, or its probe may time out.
-    /// Such a strike is repeated under a new id, because the run would be undecided. Plans with requested faults
-    /// have [Overtime] instead.
-    private CompletableFuture<Long> makeWithRetries(Strike strike) {
-        return make(strike)
+    /// Runs a strike, and in real time repeats it under a new id if no strike of its kind was effective. A short plan may have only
+    /// one strike of a kind, and on a busy machine that one may find no leader, or its probe may time out, which would leave the run
+    /// undecided. Plans with requested faults have [Overtime] instead.
+    private CompletableFuture<Long> runWithRetries(Strike strike) {
+        return runStrike(strike)
                 .thenCompose(took -> {
                     finished.add(strike.id());
                     prober.noteOver(strike);
@@ -271,7 +282,7 @@ final class Strikes {
                     int lastId = planned.stream().mapToInt(Strike::id).max().orElseThrow();
                     Strike retry = strike.numbered(lastId + 1);
                     planned.add(retry);
-                    return load.waitFor(REST_NANOS).thenCompose(rested -> makeWithRetries(retry));
+                    return load.waitFor(REST_NANOS).thenCompose(rested -> runWithRetries(retry));
                 });
     }
 
@@ -292,47 +303,55 @@ final class Strikes {
 
     /// The time at which the next strike begins: the planned time or, if the previous strike ended too late, after a pause. The
     /// nodes need the pause, because many bugs show only when the nodes work together again after a fault.
-    private long due(Strike strike, long originNanos, @Nullable Lifted before) {
+    private long computeDueNanos(Strike strike, long originNanos, @Nullable Lifted before) {
         long planned = originNanos + strike.atNanos();
         if (before == null) {
             return planned;
         }
-        long apart = strike.atNanos() - before.strike.endNanos();
-        long rest = simulated ? Math.min(apart, REST_NANOS) : REST_NANOS;
-        return before.tookNanos <= apart ? planned : Math.max(planned, scheduler.nanos() + rest);
+        long gapNanos = strike.atNanos() - before.strike.endNanos();
+        long rest = simulated ? Math.min(gapNanos, REST_NANOS) : REST_NANOS;
+        return before.tookNanos <= gapNanos ? planned : Math.max(planned, scheduler.nanos() + rest);
     }
 
-    /// Carries out one strike. Completes when it was lifted, with the time that the lifting took, in nanoseconds.
-    private CompletableFuture<Long> make(Strike strike) {
+    /// Runs one strike. Completes when it was lifted, with the time that the lifting took, in nanoseconds.
+    private CompletableFuture<Long> runStrike(Strike strike) {
         begun.add(strike.id());
         Primary primary = strike.primary();
         if (primary == null) {
-            return makeAsNamed(strike);
+            return runWhenTriggered(strike);
         }
         if (strike.trigger() == null) {
-            return makeByRole(strike, primary);
+            return runAtPrimary(strike, primary);
         }
         finished.add(strike.id()); // The load is not extended for it.
         return load.waitUntil(startedNanos + strike.atNanos())
-                .thenCompose(due -> makeByRole(strike, primary));
+                .thenCompose(due -> runAtPrimary(strike, primary));
     }
 
-    /// A trigger shows by itself whether it was aimed at the right node. A cut would be effective at an idle standby, too.
-    private CompletableFuture<Long> makeByRole(Strike strike, Primary primary) {
+    /// Aims the strike at the current primary, and runs it. If the primary is unknown, a strike with fixed nodes and no trigger is
+    /// skipped, because it would count as effective at an idle standby, too. A trigger shows by itself whether it was aimed at the
+    /// right node.
+    private CompletableFuture<Long> runAtPrimary(Strike strike, Primary primary) {
         Optional<Strike> aimed = recorder.roles.aim(strike, primary, cluster);
         return aimed.isEmpty() && strike.course() != null && strike.trigger() == null
                 ? skip(strike, "no acknowledged write has shown which node is the primary")
-                : makeAsNamed(aimed.orElse(strike));
+                : runWhenTriggered(aimed.orElse(strike));
     }
 
-    private CompletableFuture<Long> makeAsNamed(Strike strike) {
+    /// Waits for the strike's trigger or moment, if it has one, and runs it. If the moment does not come in time, it runs without
+    /// it.
+    private CompletableFuture<Long> runWhenTriggered(Strike strike) {
         if (strike.trigger() != null) {
             return awaitTrigger(strike, strike.trigger());
         }
         return strike.moment() == null
-                ? make(strike, Optional.empty())
-                : reached(strike, strike.moment(), load.waitUntil(scheduler.nanos() + MOMENT_BOUND))
-                        .thenCompose(node -> make(node.isEmpty() ? strike.at(null) : strike, node));
+                ? aimAndInject(strike, Optional.empty())
+                : awaitMoment(
+                                strike,
+                                strike.moment(),
+                                load.waitUntil(scheduler.nanos() + MOMENT_BOUND))
+                        .thenCompose(node ->
+                                aimAndInject(node.isEmpty() ? strike.at(null) : strike, node));
     }
 
     private CompletableFuture<Long> awaitTrigger(Strike strike, Trigger trigger) {
@@ -346,33 +365,33 @@ final class Strikes {
                         return skip(strike, "its event did not come");
                     }
                     return load.waitFor(trigger.delayNanos())
-                            .thenCompose(due -> makeAt(node.get(), strike));
+                            .thenCompose(due -> runAtNode(node.get(), strike));
                 });
     }
 
-    private CompletableFuture<Long> makeInRelay(
+    private CompletableFuture<Long> runInRelay(
             Strike strike, NodeId node, CompletableFuture<Void> relief) {
         begun.add(strike.id());
         reliefs.put(strike.id(), relief);
-        return makeAt(node, strike);
+        return runAtNode(node, strike);
     }
 
-    /// A fault of the leader hits the leader, whichever node has reached the trigger.
-    private CompletableFuture<Long> makeAt(NodeId node, Strike strike) {
+    /// Runs the strike at the node that has reached its trigger. A fault of the leader hits the leader instead.
+    private CompletableFuture<Long> runAtNode(NodeId node, Strike strike) {
         Optional<Course> course =
                 load.isOver() || needsLeader(strike)
                         ? Optional.empty()
                         : strike.aimedAt(node, cluster.targets());
         return course.isPresent()
                 ? inject(strike, course.get(), null)
-                : make(strike, Optional.empty());
+                : aimAndInject(strike, Optional.empty());
     }
 
     /// Waits until a node reaches the moment; if the nodes of the strike are known, until one of them does.
     ///
     /// @param bound completes when the wait is over
     /// @return the node; empty if none reached it in time
-    private CompletableFuture<Optional<NodeId>> reached(
+    private CompletableFuture<Optional<NodeId>> awaitMoment(
             Strike strike, Moment moment, CompletableFuture<Void> bound) {
         CompletableFuture<NodeId> next = cluster.next(moment);
         return CompletableFuture.anyOf(next, bound)
@@ -382,31 +401,33 @@ final class Strikes {
                         return completedFuture(Optional.empty());
                     }
                     NodeId node = next.join();
-                    Course settled = strike.course();
-                    return settled == null || settled.touched().contains(node)
+                    Course fixedCourse = strike.course();
+                    return fixedCourse == null || fixedCourse.touched().contains(node)
                             ? completedFuture(Optional.of(node))
-                            : reached(strike, moment, bound);
+                            : awaitMoment(strike, moment, bound);
                 });
     }
 
+    /// Chooses the strike's nodes, unless the plan fixes them, and injects it. Skips it if the load is over or no nodes fit.
+    ///
     /// @param reached the node that has just reached the moment of the strike, which then hits it like a leader
-    private CompletableFuture<Long> make(Strike strike, Optional<NodeId> reached) {
+    private CompletableFuture<Long> aimAndInject(Strike strike, Optional<NodeId> reached) {
         if (load.isOver()) {
             return skip(strike, LOAD_OVER);
         }
-        Course settled = strike.course();
-        if (settled != null) {
-            return inject(strike, settled, null);
+        Course fixedCourse = strike.course();
+        if (fixedCourse != null) {
+            return inject(strike, fixedCourse, null);
         }
         CompletableFuture<Optional<NodeId>> target =
                 reached.isPresent()
                         ? completedFuture(reached)
-                        : leader(strike, scheduler.nanos() + LEADER_BOUND);
+                        : findLeader(strike, scheduler.nanos() + LEADER_BOUND);
         return target.thenCompose(leader -> {
             RandomGenerator random = new SplittableRandom(strike.choice());
             Optional<Course> course =
                     strike.fault()
-                            .aim(targets(strike), leader, random)
+                            .aim(listTargets(strike), leader, random)
                             .map(drawn -> prober.aim(strike, drawn, leader));
             boolean lacksLeader = leader.isEmpty() && needsLeader(strike);
             String why =
@@ -417,7 +438,7 @@ final class Strikes {
         });
     }
 
-    private List<NodeId> targets(Strike strike) {
+    private List<NodeId> listTargets(Strike strike) {
         return cluster.targets().stream()
                 .filter(node -> strike.fault() instanceof AtService || !isSpared(node, strike))
                 .toList();
@@ -434,6 +455,8 @@ final class Strikes {
         return completedFuture(0L);
     }
 
+    /// Injects and lifts the steps of the course, with the probes before and after the strike.
+    ///
     /// @param leader null unless the strike has just found it
     private CompletableFuture<Long> inject(Strike strike, Course course, @Nullable NodeId leader) {
         if (course.touched().stream().anyMatch(node -> isSpared(node, strike))) {
@@ -455,7 +478,7 @@ final class Strikes {
         long began = scheduler.nanos();
         recorder.began(strike, course, leader);
         inForce.put(strike.id(), strike.fault().text());
-        Set<Course.Step> left = new HashSet<>(course.steps());
+        Set<Course.Step> remainingSteps = new HashSet<>(course.steps());
         List<CompletableFuture<Long>> steps = new ArrayList<>();
         // If a step repeats an injection, it waits until the earlier one was lifted.
         // A rolling stop waits until the previous node serves again.
@@ -464,14 +487,15 @@ final class Strikes {
             CompletableFuture<Void> due =
                     step.from() == 0
                             ? completedFuture(null)
-                            : load.waitUntil(began + part(strike, step.from()));
+                            : load.waitUntil(began + percentOfDuration(strike, step.from()));
             CompletableFuture<Long> last =
                     step.injection() instanceof Injection.Stopped && !steps.isEmpty()
                             ? steps.getLast()
                             : before.getOrDefault(step.injection(), completedFuture(0L));
             CompletableFuture<Long> done =
                     CompletableFuture.allOf(due, last)
-                            .thenCompose(now -> inject(strike, step, began, left, strikeProbe));
+                            .thenCompose(ready ->
+                                    runStep(strike, step, began, remainingSteps, strikeProbe));
             before.put(step.injection(), done);
             steps.add(done);
         }
@@ -480,26 +504,29 @@ final class Strikes {
                         all -> steps.stream().mapToLong(CompletableFuture::join).max().orElse(0));
     }
 
-    private static long part(Strike strike, int percent) {
+    /// Returns this percentage of the strike's duration, in nanoseconds.
+    private static long percentOfDuration(Strike strike, int percent) {
         long duration = strike.durationNanos();
         return percent == 100 ? duration : duration / 100 * percent;
     }
 
-    private void ended(Strike strike, Course.Step step, Set<Course.Step> left) {
-        left.remove(step);
-        if (left.isEmpty()) {
+    /// Removes the step from the remaining ones. After the last one, the strike is no longer in force.
+    private void markStepEnded(Strike strike, Course.Step step, Set<Course.Step> remainingSteps) {
+        remainingSteps.remove(step);
+        if (remainingSteps.isEmpty()) {
             inForce.remove(strike.id());
         }
     }
 
-    private CompletableFuture<Long> inject(
+    /// Injects one step, probes it, waits for its end, lifts it, and probes again. Completes with the time that the lifting took.
+    private CompletableFuture<Long> runStep(
             Strike strike,
             Course.Step step,
             long began,
-            Set<Course.Step> left,
+            Set<Course.Step> remainingSteps,
             StrikeProbe strikeProbe) {
         if (step.from() > 0 && load.isOver()) {
-            ended(strike, step, left);
+            markStepEnded(strike, step, remainingSteps);
             return completedFuture(0L);
         }
         Injection injection = step.injection();
@@ -513,7 +540,7 @@ final class Strikes {
                     firstInForce.complete(null);
                     strikeProbe.beginDuringStrike();
                     if (cluster.countsHits(injection)) {
-                        return load.waitUntil(began + part(strike, step.to()))
+                        return load.waitUntil(began + percentOfDuration(strike, step.to()))
                                 .thenCompose(over -> cluster.probe(injection, true));
                     }
                     return cluster.probe(injection, true);
@@ -525,7 +552,8 @@ final class Strikes {
                     }
                     // Steps may have waited for their turn, and take time themselves.
                     long from = injection instanceof Injection.Steps ? scheduler.nanos() : began;
-                    CompletableFuture<Void> end = load.waitUntil(from + part(strike, step.to()));
+                    CompletableFuture<Void> end =
+                            load.waitUntil(from + percentOfDuration(strike, step.to()));
                     CompletableFuture<Void> relief = reliefs.get(strike.id());
                     return relief == null ? end : end.runAfterEither(relief, () -> {});
                 })
@@ -552,10 +580,10 @@ final class Strikes {
                     return lift(injection);
                 })
                 .thenCompose(took -> {
-                    ended(strike, step, left);
-                    List<NodeId> back = new ArrayList<>(injection.nodes());
-                    back.removeAll(cluster.lost());
-                    recorder.lifted(strike, back);
+                    markStepEnded(strike, step, remainingSteps);
+                    List<NodeId> restoredNodes = new ArrayList<>(injection.nodes());
+                    restoredNodes.removeAll(cluster.lost());
+                    recorder.lifted(strike, restoredNodes);
                     return probeLifted(injection)
                             .thenAccept(probe -> recorder.healed(strike, probe))
                             .thenApply(healed -> took);
@@ -582,7 +610,7 @@ final class Strikes {
     }
 
     /// Finds the current leader. If the strike needs a leader and there is none, it tries again until the time limit.
-    private CompletableFuture<Optional<NodeId>> leader(Strike strike, long untilNanos) {
+    private CompletableFuture<Optional<NodeId>> findLeader(Strike strike, long untilNanos) {
         return cluster.leaders()
                 .thenCompose(leaders -> {
                     var leader = NodeStatus.newestLeader(leaders).map(NodeStatus::node);
@@ -593,7 +621,7 @@ final class Strikes {
                         return completedFuture(leader);
                     }
                     return load.waitUntil(scheduler.nanos() + LEADER_INTERVAL)
-                            .thenCompose(later -> leader(strike, untilNanos));
+                            .thenCompose(later -> findLeader(strike, untilNanos));
                 });
     }
 }

@@ -55,7 +55,7 @@ final class TimedLoad implements Load {
     }
 
     private void finishOrExtend() {
-        if (cluster.isExact() || !needsMoreLoad()) {
+        if (cluster.isExact() || !decideToContinue()) {
             timetable.finish(LoadEnded.ON_TIME);
         } else {
             extend(1);
@@ -64,13 +64,13 @@ final class TimedLoad implements Load {
 
     /// Sends further operations, one extension after the other, until no more are needed.
     ///
-    /// @param number of this extension, from 1
+    /// @param number the number of this extension, from 1
     private void extend(int number) {
         traffic.sendExtension(number);
         Polling polling = new Polling(cluster.scheduler());
         long lengthNanos = RunPlan.extensionTime(spec).toNanos();
         var unused =
-                polling.until(polling.patience(lengthNanos), () -> !needsMoreLoad())
+                polling.until(polling.patience(lengthNanos), () -> !decideToContinue())
                         .thenAccept(caughtUp -> {
                             if (caughtUp) {
                                 timetable.finish(LoadEnded.LATE);
@@ -80,8 +80,9 @@ final class TimedLoad implements Load {
                         });
     }
 
-    /// Whether the load must go on after its planned time. Once no strike is late, this begins the overtime if the run needs one.
-    private boolean needsMoreLoad() {
+    /// Decides whether the load must go on after its planned time, and returns true if so. Once no strike is late, it also starts
+    /// the overtime if the run needs one.
+    private boolean decideToContinue() {
         if (timetable.arePlannedFaultsOver()) {
             return !timetable.stop().loadOver().isDone() && !timetable.faultsLifted().isDone();
         }

@@ -159,18 +159,19 @@ final class Timetable {
         var unused = otherWork.whenComplete((done, failure) -> stop.endLoad(LoadEnded.LATE));
     }
 
-    /// Records how the load went, and enters the phase of healing.
+    /// Records how the load went, and enters the phase of healing. It does not stop the load: [#finish] does.
     ///
     /// @param plannedNanos how long the load was meant to last
     /// @param otherRequests the number of requests that the load sent beside the timed ones
     void end(long plannedNanos, int otherRequests) {
         recorder.watchedBy(null);
-        long lasted = elapsedNanos();
+        long lastedNanos = elapsedNanos();
         Arrivals arrivals = traffic.arrivalsOfLoad();
-        int due = arrivals.arrived() + otherRequests;
+        int dueRequests = arrivals.arrived() + otherRequests;
         String reason = stop.loadEndReason();
-        recorder.add(
-                now -> new LoadEnded(now, plannedNanos, lasted, due, arrivals.skipped(), reason));
+        recorder.add(now ->
+                new LoadEnded(
+                        now, plannedNanos, lastedNanos, dueRequests, arrivals.skipped(), reason));
         long answered = clients.ok - answersBefore;
         if (answered > 0 && cluster.turnedAway() - turnedAwayBefore >= answered) {
             recorder.add(now -> LoadAnswers.allTurnedAway(now, answered));
@@ -178,7 +179,7 @@ final class Timetable {
         double rate =
                 traffic.chosenRate().map(ChosenRate::perSecond).orElse(scenario.spec().rate());
         readCpuWait()
-                .overloadSince(cpuWaitBefore, lasted, rate)
+                .overloadSince(cpuWaitBefore, lastedNanos, rate)
                 .ifPresent(overload -> recorder.add(overload::toEvent));
         recorder.enter(RunPhase.HEAL);
         cluster.calm();

@@ -111,7 +111,7 @@ final class Traffic {
     /// Sends operations that the plan does not list, and has their keys read at the end.
     private void sendUnplanned(List<Arrival> more, Arrivals arrivals) {
         for (Arrival arrival : more) {
-            scenario.spec().workload().keys(arrival.operation()).forEach(healing::alsoRead);
+            scenario.spec().workload().keys(arrival.operation()).forEach(healing::addFinalReadsOf);
         }
         arrivals.send(more, scheduler.nanos());
     }

@@ -72,31 +72,32 @@ public record JudgedRun(
     public static JudgedRun run(
             RunDirectory directory, @Nullable Path page, Judge judge, Bounds bounds) {
         RunRecord run = record(directory);
-        return reported(directory, run, judgement(directory, run, judge, bounds), page);
+        return writeReports(directory, run, judgeRecord(directory, run, judge, bounds), page);
     }
 
     /// Judges a run from its record, and writes nothing.
     public static JudgedRun withoutReports(RunDirectory directory, Judge judge, Bounds bounds) {
         RunRecord run = record(directory);
-        Judgement judgement = judgement(directory, run, judge, bounds);
+        Judgement judgement = judgeRecord(directory, run, judge, bounds);
         Thread.interrupted();
         String sentence = judgement.verdict().sentence();
         return new JudgedRun(
                 judgement, run.history().size(), List.of(), sentence, sentence, List.of(), null);
     }
 
-    /// The same for a run that was judged before, perhaps by somebody else. It [keeps the findings][StoredFindings] of checks that do not run.
+    /// Judges a run that was judged before, perhaps by somebody else, and rewrites its reports. It [keeps the
+    /// findings][StoredFindings] of checks that do not run.
     public static JudgedRun again(
             RunDirectory directory, @Nullable Path page, Judge judge, Bounds bounds) {
         RunRecord run = record(directory);
         long began = System.nanoTime();
-        Judgement today = judgement(directory, run, judge, bounds);
+        Judgement today = judgeRecord(directory, run, judge, bounds);
         boolean wasCutShort =
                 Thread.interrupted()
                         || Duration.ofNanos(System.nanoTime() - began).compareTo(bounds.time())
                                 >= 0;
         Judgement kept = StoredFindings.keep(directory, today, wasCutShort);
-        JudgedRun judged = reported(directory, run, kept, page);
+        JudgedRun judged = writeReports(directory, run, kept, page);
         if (kept.verdict() instanceof Verdict.Valid
                 && !(today.verdict() instanceof Verdict.Valid)) {
             // The record stays valid, but this command has not shown that it is.
@@ -119,15 +120,17 @@ public record JudgedRun(
         return judged;
     }
 
-    private static Judgement judgement(
+    /// Runs the judge, and adds what only the folder of the run shows: warnings about errors, unmatched log invariants, a planted
+    /// bug that did not show, and explanations from the logs of the nodes.
+    private static Judgement judgeRecord(
             RunDirectory directory, RunRecord run, Judge judge, Bounds bounds) {
         RunFacts facts = directory.facts();
         Judgement judgement =
                 ErrorWarnings.of(directory, run.history())
                         .addTo(
-                                withTheBug(
+                                flagMissedPlantedBug(
                                         facts,
-                                        withUnmatchedInvariants(
+                                        flagUnmatchedInvariants(
                                                 directory, run, judge.judge(run, bounds))));
         boolean simulated = facts.cluster().equals(ClusterKind.SIM.toString());
         return run.nodes().isEmpty() || simulated
@@ -137,10 +140,10 @@ public record JudgedRun(
 
     /// Writes the reports again, if it has any, with the notes that the record has now.
     public JudgedRun reportedAgain(RunDirectory directory) {
-        return report == null ? this : reported(directory, record(directory), judgement, null);
+        return report == null ? this : writeReports(directory, record(directory), judgement, null);
     }
 
-    private static JudgedRun reported(
+    private static JudgedRun writeReports(
             RunDirectory directory, RunRecord run, Judgement judgement, @Nullable Path page) {
         // Clear the interrupt that stopped the judge, because file operations would fail with it.
         Thread.interrupted();
@@ -154,12 +157,12 @@ public record JudgedRun(
         if (page != null) {
             Folders.write(page, HtmlReport.of(reported));
         }
-        List<String> remarks = remarks(directory, facts, run.history());
+        List<String> remarks = collectRemarks(directory, facts, run.history());
         if (judgement.violated().isEmpty() && isUsersReplicatedStore(directory, run)) {
             remarks.addAll(run.facts().hints());
         }
         String text =
-                reported.text() + remarks.stream().map(JudgedRun::noteLine).collect(joining());
+                reported.text() + remarks.stream().map(JudgedRun::formatNote).collect(joining());
         return new JudgedRun(
                 reported.judgement(),
                 run.history().size(),
@@ -181,12 +184,13 @@ public record JudgedRun(
                         .isPresent();
     }
 
-    /// The notes that the text of the report does not have.
-    private static List<String> remarks(RunDirectory directory, RunFacts facts, History history) {
+    /// Collects the notes that the text of the report does not have.
+    private static List<String> collectRemarks(
+            RunDirectory directory, RunFacts facts, History history) {
         List<String> remarks = new ArrayList<>();
         OldData.noteIn(history).map(Printable::line).ifPresent(remarks::add);
         LateWork.noteIn(history).ifPresent(remarks::add);
-        logLevelNote(history).ifPresent(remarks::add);
+        findLogLevelNote(history).ifPresent(remarks::add);
         if (!facts.ofSearch()) {
             directory
                     .expected()
@@ -199,12 +203,13 @@ public record JudgedRun(
         return remarks;
     }
 
-    private static String noteLine(String note) {
+    private static String formatNote(String note) {
         return "Note: " + note + "\n";
     }
 
-    /// An invariant of the user's that matched no line has compared nothing. A series needs a line in any of its runs.
-    private static Judgement withUnmatchedInvariants(
+    /// Adds an undecided finding if a log invariant of the user matched no line, and so compared nothing. Runs of a search are
+    /// exempt, because a match in any of them is enough.
+    private static Judgement flagUnmatchedInvariants(
             RunDirectory directory, RunRecord run, Judgement judgement) {
         List<String> unmatched =
                 directory.expected().entrySet().stream()
@@ -231,8 +236,8 @@ public record JudgedRun(
         return new Judgement(findings);
     }
 
-    /// A run with a planted bug that did not show says nothing about the test, so it is not valid.
-    private static Judgement withTheBug(RunFacts facts, Judgement judgement) {
+    /// Makes a valid run undecided if it has a planted bug that did not show, because such a run says nothing about the test.
+    private static Judgement flagMissedPlantedBug(RunFacts facts, Judgement judgement) {
         if (facts.bug() == null
                 || SimulatedSystems.isHarmless(facts.bug())
                 || !(judgement.verdict() instanceof Verdict.Valid)) {
@@ -248,6 +253,7 @@ public record JudgedRun(
         return new Judgement(findings);
     }
 
+    /// Reads the record of a run from its folder.
     public static RunRecord record(RunDirectory directory) {
         RunFacts facts = directory.facts();
         RecordReader reader = new RecordReader(directory, facts);
@@ -269,7 +275,7 @@ public record JudgedRun(
                 reader.logged());
     }
 
-    private static Optional<String> logLevelNote(History history) {
+    private static Optional<String> findLogLevelNote(History history) {
         return history.nemesis(NodeFailed.class)
                 .filter(failed -> failed.excuse().equals(NodeFailed.LOG_LEVEL))
                 .findFirst()
@@ -349,8 +355,8 @@ public record JudgedRun(
                 judgement,
                 operations,
                 Stream.concat(notes.stream(), Stream.of(note)).toList(),
-                text + noteLine(note),
-                brief + noteLine(note),
+                text + formatNote(note),
+                brief + formatNote(note),
                 story,
                 report);
     }

@@ -315,7 +315,7 @@ public final class RunCommand extends OrdealCommand {
     @Override
     public Integer call() throws InterruptedException {
         if (seeds != null) {
-            return several(seeds);
+            return runSeeds(seeds);
         }
         WrongArgument.when(
                 keepGoing || shard.isGiven() || master.isGiven(),
@@ -329,7 +329,8 @@ public final class RunCommand extends OrdealCommand {
                 .runAndPrintVerdict();
     }
 
-    private int several(Seeds range) throws InterruptedException {
+    /// Runs each seed of the range, or of this shard of it, prints the summary, and returns the worst exit code.
+    private int runSeeds(Seeds range) throws InterruptedException {
         WrongArgument.when(seed != null, "--seed is for one run, and --seeds for several");
         RunSpec first = spec(range.first());
         Optional<Integer> elsewhere = master.answerElsewhere();
@@ -360,15 +361,16 @@ public final class RunCommand extends OrdealCommand {
                 shard.isGiven()
                         ? SeveralResults.printShard(results, record.messages())
                         : SeveralResults.print(List.of(results), record.messages());
-        String command = String.join(" ", typed(LOCAL));
+        String command = String.join(" ", listTypedArguments(LOCAL));
         Map<String, Object> work = Map.of("command", command, "seeds", range);
         String title = "run-%s-%s-%s".formatted(first.title(), range.first(), range.last());
         shard.write("run", work, results, record.results(), title, record.messages());
         return worst.number();
     }
 
-    WorkerRun elsewhere(long number) {
-        List<String> arguments = typed(Set.of());
+    /// Builds the command with which a worker runs the seed `number`.
+    WorkerRun buildWorkerRun(long number) {
+        List<String> arguments = listTypedArguments(Set.of());
         arguments.addAll(List.of("--seeds", Long.toString(number), "--json"));
         Class<?> ordeal = commandLine().getCommandSpec().root().userObject().getClass();
         return new WorkerRun(ordeal, Path.of("").toAbsolutePath().toString(), arguments);
@@ -391,8 +393,9 @@ public final class RunCommand extends OrdealCommand {
                 });
     }
 
+    /// Plans the operations, strikes and probes of a run.
     public Scenario scenario(RunSpec spec) {
-        Conditions calm = Conditions.calm(tuning(spec));
+        Conditions calm = Conditions.calm(buildTuning(spec));
         FaultPace faultPace = faultPace(pace);
         Scenario scenario =
                 load.equals(PLAIN)
@@ -445,7 +448,7 @@ public final class RunCommand extends OrdealCommand {
         }
     }
 
-    private Tuning tuning(RunSpec spec) {
+    private Tuning buildTuning(RunSpec spec) {
         Tuning tuning = Simulation.tuning(spec);
         return SimulatedSystems.named(spec.system())
                 .map(simulated ->
@@ -474,7 +477,8 @@ public final class RunCommand extends OrdealCommand {
                 : RunDefaults.CLUSTER;
     }
 
-    private ClusterKind cluster(String systemName, TestedSystem tested) {
+    /// Returns the kind of cluster that `--cluster` names, or chooses one if the option is missing or `auto`.
+    private ClusterKind chooseCluster(String systemName, TestedSystem tested) {
         if (!commandLine().getParseResult().hasMatchedOption("--cluster")) {
             return upgrade.isGiven() && tested.inVirtualTime() instanceof FromImages
                     ? ClusterKind.VIRTUAL
@@ -490,7 +494,9 @@ public final class RunCommand extends OrdealCommand {
         return LiveClusters.best(system, Faults.parse(faults, tested));
     }
 
-    private static List<Fault> possible(ClusterKind kind, String systemName, List<Fault> faults) {
+    /// Returns those of the faults that this kind of cluster can inject into the system.
+    private static List<Fault> filterSupported(
+            ClusterKind kind, String systemName, List<Fault> faults) {
         if (faults.isEmpty()) {
             return faults;
         }
@@ -505,6 +511,7 @@ public final class RunCommand extends OrdealCommand {
         return faults.stream().filter(isPossible).toList();
     }
 
+    /// Builds the specification from the options, with a random seed unless `--seed` is given.
     public RunSpec spec() {
         return spec(seed == null ? new SecureRandom().nextInt(1_000_000_000) : seed);
     }
@@ -523,7 +530,7 @@ public final class RunCommand extends OrdealCommand {
         new Choices(() -> List.of(DRAWN, PLAIN)).requireFor("--load", load);
         Map<String, String> options = systemOptions.chosen(tested);
         return WrongArgument.ifRefused(() -> {
-            ClusterKind kind = cluster(systemName, tested);
+            ClusterKind kind = chooseCluster(systemName, tested);
             TestedSystem running = kind.running(tested);
             Services services =
                     running.services(
@@ -532,7 +539,8 @@ public final class RunCommand extends OrdealCommand {
                                     : Math.clamp(nodes, 1, Services.MOST_NODES));
             List<Fault> own = Faults.ownOf(running);
             List<Fault> possible =
-                    possible(kind, systemName, Faults.parse(faults, fault -> true, services, own));
+                    filterSupported(
+                            kind, systemName, Faults.parse(faults, fault -> true, services, own));
             RunSpec calm =
                     new RunSpec(
                             new SystemSpec(
@@ -552,11 +560,13 @@ public final class RunCommand extends OrdealCommand {
         });
     }
 
+    /// Returns the command line that repeats the run, with its seed.
     public String repeat(RunSpec spec) {
-        return Program.command(typed(Set.of())) + " --seed " + spec.seed();
+        return Program.command(listTypedArguments(Set.of())) + " --seed " + spec.seed();
     }
 
-    private List<String> typed(Set<String> leftOut) {
+    /// Returns the arguments as the user typed them, without the options about seeds and those in `leftOut`.
+    private List<String> listTypedArguments(Set<String> leftOut) {
         return TypedOptions.after(
                 List.of("run", workload),
                 commandLine(),

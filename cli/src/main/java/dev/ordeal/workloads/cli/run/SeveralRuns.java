@@ -148,7 +148,7 @@ final class SeveralRuns implements Search.Listener<Run> {
     private void carryOutElsewhere(Seeds seeds, Campaign machines) throws InterruptedException {
         try {
             LongStream all = LongStream.rangeClosed(seeds.first(), seeds.last());
-            Iterator<WorkerRun> units = all.mapToObj(command::elsewhere).iterator();
+            Iterator<WorkerRun> units = all.mapToObj(command::buildWorkerRun).iterator();
             machines.run(units, outcome -> add(outcome.run(), outcome.host()));
         } catch (IllegalStateException e) {
             rest = new Rest(ExitCode.FAILED, Failure.inOneLine(e));

@@ -37,7 +37,7 @@ final class TerminalRun {
     /// Creates the directory of the run.
     ///
     /// @param repeat the command line that repeats the run
-    /// @param options this adds the command line and the listeners to them
+    /// @param options the session's options, to which this adds the command line and the terminal's listeners
     TerminalRun(RecordOptions terminal, Scenario scenario, String repeat, SessionOptions options) {
         this.terminal = terminal;
         this.scenario = scenario;
@@ -70,7 +70,7 @@ final class TerminalRun {
         return runAndPrintVerdict(judged -> Optional.empty());
     }
 
-    /// The same with one more note beside the verdict.
+    /// Runs the plan and prints the verdict like [#runAndPrintVerdict()], with the note that `note` derives from the result.
     int runAndPrintVerdict(Function<JudgedRun, Optional<String>> note) {
         Cancellation interrupt = new Cancellation();
         // A simulated run has no handler: it is short, and the same seed must give the same run.
