@@ -156,6 +156,8 @@ public abstract class ClusterContract extends NodeLifeContract {
                 .filter(this::canBeDoneToRealNodes)
                 .filter(fault -> !fault.needs().contains(Control.DAMAGE_FILES))
                 .filter(fault -> !fault.needs().contains(Control.REPLACE_DISK))
+                // Its two steps work only together, and the test takes one at a time.
+                .filter(fault -> !fault.needs().contains(Control.NO_ROUTE))
                 .filter(fault -> !fault.equals(FLIP) && !fault.equals(DUPLICATE))
                 .filter(fault -> Boolean.getBoolean("ordeal.nightly") || asked.add(verb(fault)))
                 .toList();
@@ -164,7 +166,6 @@ public abstract class ClusterContract extends NodeLifeContract {
     /// The fault chooses its nodes; the cluster does not.
     private static String verb(Fault fault) {
         return Set.of("network", "membership", "disk").contains(fault.kind())
-                        || fault.needs().contains(Control.NO_ROUTE)
                 ? fault.toString()
                 : fault.kind();
     }
