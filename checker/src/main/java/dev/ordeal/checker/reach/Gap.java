@@ -14,6 +14,8 @@ public sealed interface Gap {
 
     record TooFewOperations(int completed, int minimum) implements Gap {}
 
+    /// No operation of one kind has succeeded.
+    ///
     /// @param mayBeUnsupported whether the system answered everything but these operations
     /// @param firstError the response of a server to one of them; empty if there was none
     record KindNeverSucceeded(String f, int tried, boolean mayBeUnsupported, String firstError)
@@ -44,6 +46,8 @@ public sealed interface Gap {
 
     record UpgradeUnfinished() implements Gap {}
 
+    /// The run did not read all its keys at the end.
+    ///
     /// @param keys whose final reads got no answer; 0 if the run has no final reads at all
     record FinalReadsMissing(int keys) implements Gap {}
 
