@@ -21,7 +21,7 @@ record DrawnWorkload(
         Function<Draw, Operation> generator, boolean hasRead, @Nullable String finalOperation)
         implements Workload {
 
-    private static final int SAMPLES = 1_000;
+    static final int SAMPLES = 1_000;
 
     /// Draws enough operations to show each kind that is not very rare.
     static Stream<Operation> sample(Function<Draw, Operation> generator, String key, String fresh) {

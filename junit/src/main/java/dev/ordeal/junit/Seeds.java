@@ -56,11 +56,11 @@ record Seeds(Class<?> owner, String method, Path build) {
     /// The plans of the corpus by name: the files `ordeal/CLASS.METHOD/NAME.json` among the test resources.
     SortedMap<String, Path> plans() {
         SortedMap<String, Path> plans = new TreeMap<>();
-        URL folder = owner.getClassLoader().getResource("ordeal/" + test());
-        if (folder == null || !folder.getProtocol().equals("file")) {
+        Path folder = findRegressionDirectory();
+        if (!Files.isDirectory(folder)) {
             return plans;
         }
-        try (Stream<Path> files = Files.list(Path.of(folder.toURI()))) {
+        try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.filter(one -> one.toString().endsWith(".json")).toList()) {
                 String name = file.getFileName().toString();
                 plans.put(name.substring(0, name.length() - 5), file);
@@ -68,6 +68,19 @@ record Seeds(Class<?> owner, String method, Path build) {
             return plans;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Prefers the sources, because a file that was just kept there is not on the class path until the next build.
+    private Path findRegressionDirectory() {
+        Path sources = TestInvocation.regressionDirectory(owner, method);
+        URL resource = owner.getClassLoader().getResource("ordeal/" + test());
+        try {
+            return Files.isDirectory(sources)
+                            || resource == null
+                            || !resource.getProtocol().equals("file")
+                    ? sources
+                    : Path.of(resource.toURI());
         } catch (URISyntaxException e) {
             throw new IllegalStateException(e);
         }

@@ -111,6 +111,12 @@ class ServerSystem implements TestedSystem, ContainerImage {
         return Optional.ofNullable(server.imageName);
     }
 
+    /// Commands may name the files of the project.
+    @Override
+    public Optional<Path> userDirectory() {
+        return Optional.of(TestJvm.projectDirectory());
+    }
+
     @Override
     public Path imageFolder() {
         if (server.imageFolder == null) {

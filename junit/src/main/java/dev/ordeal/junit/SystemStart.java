@@ -100,10 +100,6 @@ final class SystemStart {
         }
         TestedSystem tested = test.createSystem();
         Scenario plan = test.options.drawPlan(name, tested, test.parts.workload(), seed, folder);
-        plan.plan().arrivals().stream()
-                .map(arrival -> arrival.operation().f())
-                .distinct()
-                .forEach(test.parts::requireOperation);
         SystemOutcome outcome =
                 runs.record(
                         plan,
@@ -207,9 +203,7 @@ final class SystemStart {
 
     private SystemOutcome keepIfWanted(SystemOutcome outcome) {
         return (test.keeps || invocation.keeps()) && outcome.verdict() instanceof Verdict.Violated
-                ? runs.keep(
-                        outcome,
-                        TestJvm.projectDirectory().resolve(invocation.regressionDirectory()))
+                ? runs.keep(outcome, invocation.regressionDirectory())
                 : outcome;
     }
 }

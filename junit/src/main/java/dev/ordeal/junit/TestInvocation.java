@@ -21,8 +21,12 @@ record TestInvocation(
 
     /// The directory of the test's regression files, among its resources.
     Path regressionDirectory() {
-        return Path.of(
-                "src/test/resources/ordeal", testClass.getSimpleName() + "." + method.getName());
+        return regressionDirectory(testClass, method.getName());
+    }
+
+    static Path regressionDirectory(Class<?> testClass, String method) {
+        return Ordeal.projectFile(
+                "src/test/resources/ordeal/" + testClass.getSimpleName() + "." + method);
     }
 
     /// The command that runs a stored plan with this test.

@@ -8,7 +8,9 @@ import dev.ordeal.nemesis.docker.ContainerLauncher;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.workloads.workload.DescribedWorkload;
 import dev.ordeal.workloads.workload.JavaTest;
+import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,9 +18,12 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -171,13 +176,29 @@ final class TestParts implements JavaTest {
         if (claim != null) {
             requireKnownClaim(workload, claim);
         }
-        if (isDrawn && client != null) {
-            Stream.concat(
-                            DrawnWorkload.sample(((DrawnWorkload) workload).generator(), "k1", "1")
-                                    .map(Operation::f),
-                            Stream.ofNullable(finalOperation))
-                    .forEach(this::requireOperation);
+        if (client != null && !(workload instanceof DescribedWorkload)) {
+            requireOperations(
+                    client.operationNames(), workload, adjustClaims(system.claims()).lacking());
         }
+    }
+
+    /// Refuses a workload with an operation that the client lacks, unless plans can do without that.
+    private void requireOperations(List<String> known, Workload workload, Set<String> optional) {
+        String key = workload.key(1);
+        RandomGenerator random = new SplittableRandom(1);
+        Stream.of(
+                        Stream.generate(() -> workload.next(key, "1", OperationMix.NONE, random))
+                                .limit(DrawnWorkload.SAMPLES),
+                        workload.openings(key).stream(),
+                        workload.finalReads(key).stream())
+                .flatMap(operations -> operations.map(Operation::f))
+                .filter(name -> workload instanceof DrawnWorkload || !optional.contains(name))
+                .forEach(name ->
+                        require(
+                                known.contains(name),
+                                "the workload %s needs the operation \"%s\", but the client has only %s"
+                                        .formatted(
+                                                workload.name(), name, String.join(", ", known))));
     }
 
     /// A workload answers a level that it does not know with its default checks, which would hide a misspelt claim.
@@ -189,17 +210,6 @@ final class TestParts implements JavaTest {
                         && (level.equals(defaultClaim(workload))
                                 || !ofLevel.equals(workload.checks())),
                 "the workload %s cannot be checked as \"%s\"".formatted(workload.name(), level));
-    }
-
-    /// Refuses an operation that the test's client cannot run.
-    void requireOperation(String name) {
-        if (client != null) {
-            List<String> known = client.operationNames();
-            require(
-                    known.contains(name),
-                    "the workload %s needs the operation \"%s\", but the client has only %s"
-                            .formatted(workload().name(), name, String.join(", ", known)));
-        }
     }
 
     private static void require(boolean holds, String otherwise) {

@@ -60,6 +60,9 @@ final class IncompleteTestsTest {
     static Stream<Arguments> mistakes() {
         return Stream.of(
                 refused("never has no client", SystemOrdeal::run),
+                refused(
+                        "needs the operation \"add\", but",
+                        test -> test.client(CLIENT).workload("set").explore(Duration.ofMinutes(1))),
                 refused("was described, but never run", test -> test.client(CLIENT)),
                 refused(
                         "nothing checks the test's own operations",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.checker.model.Model;
+import dev.ordeal.nemesis.cluster.FreePorts;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.FaultStep;
 import dev.ordeal.nemesis.system.Launch;
@@ -20,12 +21,14 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,12 +50,15 @@ final class TypedTestsIT {
 
     private static final TestServer SUMS =
             TestServer.of(
-                    "sums",
-                    node ->
-                            Launch.of(
-                                    "perl",
-                                    "" + Ordeal.projectFile("sums.pl"),
-                                    "" + node.listen("client")));
+                            "sums",
+                            node ->
+                                    Launch.of(
+                                            "perl",
+                                            "" + Ordeal.projectFile("sums.pl"),
+                                            "" + node.listen("client")))
+                    .image(
+                            System.getenv()
+                                    .getOrDefault("ORDEAL_BASE_IMAGE", "debian:bookworm-slim"));
 
     private record Addition(int amount) {}
 
@@ -128,6 +134,20 @@ final class TypedTestsIT {
         @OrdealTest(seeds = 1)
         void described(Ordeal ordeal) {
             describe(ordeal.system(Ordeal.projectFile("ordeal.yaml"))).run();
+        }
+
+        @OrdealTest(seeds = 1)
+        void ownProcess(Ordeal ordeal) throws Exception {
+            Address address = new Address("127.0.0.1", FreePorts.take(1).getFirst());
+            Callable<Process> start =
+                    new ProcessBuilder("perl", "" + Ordeal.projectFile("sums.pl"), "" + address)
+                            ::start;
+            ChaosNode node = ChaosNode.of(start.call(), start, address);
+            try {
+                describe(ordeal.system(node)).faults("kill:one").run();
+            } finally {
+                node.kill();
+            }
         }
 
         @OrdealTest(seeds = 1)
@@ -236,6 +256,21 @@ final class TypedTestsIT {
     }
 
     @Test
+    @Tag("docker")
+    void theSameTestIsValidOnTestcontainers() {
+        assertThat(run("correct", Map.of("ordeal.cluster", "testcontainers")))
+                .isEqualTo(UserTests.PASSED);
+        assertThat(folder.resolve("left/Users.correct/seed-1/latest/plan.json"))
+                .content()
+                .contains("\"docker\"");
+    }
+
+    @Test
+    void aProcessOfTheTestLosesItsSumsWhenItIsKilled() {
+        assertThat(run("ownProcess", Map.of())).contains("VIOLATED", "is not linearizable");
+    }
+
+    @Test
     void aDescriptionNeedsNoClientOfItsOwn() throws IOException {
         needsSimulation();
         Files.writeString(
@@ -252,7 +287,7 @@ final class TypedTestsIT {
     }
 
     @Test
-    void aViolationIsShrunkReplayedAndKept() throws IOException {
+    void aViolationIsShrunkReplayedKeptAndRetested() throws IOException {
         needsSimulation();
         String found = run("forgetful", Map.of());
         assertThat(found)
@@ -283,6 +318,9 @@ final class TypedTestsIT {
         }
         assertThat(run("correct", Map.of("ordeal.plan", findPlan(found))))
                 .contains("the plan belongs to another test");
+
+        // Last, because it empties the directory of the first run.
+        assertThat(run("forgetful", Map.of())).contains("VIOLATED: still there, in the replay");
     }
 
     @Test

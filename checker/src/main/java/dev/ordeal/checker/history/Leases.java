@@ -104,8 +104,8 @@ final class Leases {
                 event(rank, i);
             }
             return finished(
-                    "a lease may end at any time after its time to live, which counts from the call; operations expire that were added for that: "
-                            + (added - expiries.size()));
+                    "a lease may end at any time after its time to live, which counts from the call; expire operations added for that: %s"
+                            .formatted(added - expiries.size()));
         }
 
         /// Numbers the leases, and returns the ends of those that were not surely renewed or released in time.

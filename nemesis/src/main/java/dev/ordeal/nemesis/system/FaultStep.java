@@ -74,7 +74,7 @@ public record FaultStep(Action action, Role role, Duration timeout, Duration ret
         String run(StepScope step) throws Exception;
     }
 
-    /// Computes the arguments that a [Start] adds to the node's command.
+    /// Computes the arguments that a [Start] adds to the node's command, or the words of a command.
     public interface Arguments {
         List<String> compute(StepScope step) throws IOException;
     }
@@ -118,12 +118,21 @@ public record FaultStep(Action action, Role role, Duration timeout, Duration ret
     /// Runs a program on the node's machine, in the node's folder. It fails unless the exit code is 0.
     public static FaultStep command(String... words) {
         List<String> command = List.of(words);
+        return command(String.join(" ", command), step -> command);
+    }
+
+    /// The same for a command that depends on the strike, for example on the address of another node.
+    ///
+    /// @param text what reports call it
+    public static FaultStep command(String text, Arguments words) {
         return run(
-                String.join(" ", command),
+                text,
                 step -> {
                     Path folder = step.seenByCommands(step.node()).directory();
                     return step.shell()
-                            .run(new Shell.Job(command, Map.of(), folder), step.timeout())
+                            .run(
+                                    new Shell.Job(words.compute(step), Map.of(), folder),
+                                    step.timeout())
                             .requireSuccess();
                 });
     }
