@@ -73,12 +73,24 @@ final class Observation {
         }
         for (Calls ofNode : load.byNodeAndKind()) {
             long since = lastServing(ofNode.list());
-            silences.add(
-                    new FinalSilence(
-                            since,
-                            ofNode.since(since).where(call -> !call.isAnswered()),
-                            ofNode.last().node()));
+            Calls missed = ofNode.since(since).where(call -> !call.isAnswered());
+            // With fewer clients than nodes, some nodes get only the calls of probes, which come
+            // during faults.
+            boolean isOnlyProbed =
+                    since == Long.MIN_VALUE
+                            && goal.probing().premises().contains(Premise.PROBES_STRIKES)
+                            && !missed.any(call -> !isDuringAny(strikes, call));
+            if (!isOnlyProbed) {
+                silences.add(new FinalSilence(since, missed, ofNode.last().node()));
+            }
         }
+    }
+
+    private static boolean isDuringAny(List<StrikeRecord> strikes, Call call) {
+        return strikes.stream()
+                .anyMatch(strike ->
+                        strike.beganNanos() <= call.toNanos()
+                                && call.fromNanos() < strike.endedNanos());
     }
 
     /// The time of the last answer that ends a streak, or from which on most of several calls were answered.

@@ -102,6 +102,13 @@ final class MutantsTest {
     }
 
     @Test
+    void nodesThatOnlyProbesCallAreNotTakenForSilent() {
+        MutantRun run = new MutantRun(Mutant.NONE, "append", "partition", Setting.ONE_CLIENT, 170);
+
+        assertThat(run.run().verdict()).isInstanceOf(Verdict.Valid.class);
+    }
+
+    @Test
     void aLockThatNeverRefusesIsUndecided() {
         Judgement judgement = shortRun(Mutant.ACQUIRE_STEALS, "lock", "none").run();
 
