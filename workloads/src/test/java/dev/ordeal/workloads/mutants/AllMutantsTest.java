@@ -31,7 +31,7 @@ final class AllMutantsTest {
             if (!workloads.isEmpty()
                     && mutant.name().matches(System.getProperty("mutants", ".*"))) {
                 IntStream.range(0, count.applyAsInt(mutant))
-                        .map(turn -> turn + 2 * setting.ordinal())
+                        .map(turn -> turn + 2 * List.of(Setting.values()).indexOf(setting))
                         .forEach(turn ->
                                 runs.add(
                                         new MutantRun(
@@ -89,26 +89,37 @@ final class AllMutantsTest {
                 .isEmpty();
     }
 
-    @Test
-    void theCorrectStoreIsNeverViolatedAndHardlyEverUndecided() {
+    /// Makes 200 runs of the correct store under these settings in turn, and describes those that are not valid.
+    private static List<String> findUnsuccessfulRuns(List<Setting> settings) {
         List<Workload> workloads = Workload.all();
         List<MutantRun> runs =
-                IntStream.range(0, Integer.getInteger("runs", 200))
+                IntStream.range(0, 200)
                         .mapToObj(seed ->
                                 new MutantRun(
                                         Mutant.NONE,
                                         workloads.get(seed % workloads.size()).name(),
                                         FAULTS.get(seed % FAULTS.size()),
-                                        Setting.values()[seed % Setting.values().length],
+                                        settings.get(seed % settings.size()),
                                         seed))
                         .toList();
+        return findRuns(runs, (run, judgement) -> !(judgement.verdict() instanceof Verdict.Valid));
+    }
 
-        assertThat(
-                        findRuns(
-                                runs,
-                                (run, judgement) ->
-                                        !(judgement.verdict() instanceof Verdict.Valid)))
+    @Test
+    void withTheDefaultsTheCorrectStoreIsNeverViolatedAndHardlyEverUndecided() {
+        assertThat(findUnsuccessfulRuns(List.of(Setting.DEFAULTS)))
                 .noneMatch(line -> line.contains(" is violated"))
+                .hasSizeLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void underAwkwardSettingsTheCorrectStoreIsNeverViolatedAndHardlyEverUndecided() {
+        // The search for a serial order of rw-register can run out of time after many unknown
+        // outcomes, with or without probes.
+        assertThat(findUnsuccessfulRuns(List.of(Setting.values())))
+                .noneMatch(line -> line.contains(" is violated"))
+                .filteredOn(
+                        line -> !line.matches(".*=rw-register,.* took longer than the allowed .*"))
                 .hasSizeLessThanOrEqualTo(2);
     }
 }

@@ -21,10 +21,13 @@ enum Mutant {
     NEVER_SYNCS(Mistake.UNSYNCED_WRITE, "power", Names.DURABLE),
 
     WRITE_KEEPS_OLD_VALUE(Mistake.STALE_READ, "none", "register"),
+    // These two need a key without a value, which a run with --fixed-keys may not have. No mistake
+    // claims that it has.
     READ_OF_ABSENT_KEY_INVENTS_VALUE(null, "none", "register"),
+    CAS_OF_ABSENT_KEY_SUCCEEDS(null, "none", "register"),
+
     CAS_NEVER_COMPARES(Mistake.CAS_IGNORES_VALUE, "none", "register kv"),
     FORWARDED_CAS_LOSES_CONDITION(Mistake.CAS_IGNORES_VALUE, "none", "register"),
-    CAS_OF_ABSENT_KEY_SUCCEEDS(Mistake.CAS_IGNORES_VALUE, "none", "register"),
     CAS_FOR_ABSENT_REPLACES(Mistake.CAS_IGNORES_ABSENT, "none", "register kv"),
     CAS_ALWAYS_REFUSES(Mistake.CAS_IGNORES_VALUE, "none", "register"),
     REFUSED_CAS_WRITES(Mistake.CAS_IGNORES_VALUE, "none", "register"),
