@@ -41,7 +41,9 @@ enum ValueText {
         String whole = value instanceof String text ? quoteIfAmbiguous(text) : formatPart(value);
         String text =
                 whole.length() > maxLength && this == BRIEF
-                        ? REPEATED.matcher(whole).replaceAll("$1$1$1…")
+                        ? REPEATED.matcher(whole)
+                                .replaceAll(
+                                        run -> "$1$1$1…(×%d)".formatted(run.end() - run.start()))
                         : whole;
         if (text.length() <= maxLength) {
             return text;

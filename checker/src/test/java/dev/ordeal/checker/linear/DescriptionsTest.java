@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class DescriptionsTest {
     @Test
     void longValuesAreShortenedWhereTheySayTheLeast() {
-        assertThat(Descriptions.value("k1" + "-".repeat(300))).isEqualTo("k1---…");
-        assertThat(Descriptions.value("x".repeat(5_000_000) + "1")).isEqualTo("xxx…1");
+        assertThat(Descriptions.value("k1" + "-".repeat(300))).isEqualTo("k1---…(×300)");
+        assertThat(Descriptions.value("x".repeat(5_000_000) + "1")).isEqualTo("xxx…(×5000000)1");
         assertThat(Descriptions.value("k1" + "-".repeat(20))).isEqualTo("k1" + "-".repeat(20));
         String numbers =
                 IntStream.range(0, 100)
