@@ -51,7 +51,9 @@ enum HelpLayout {
                             "Search and seeds",
                             "--budget --tries --seed --seeds --keep-going --resume --known --around --shrink --shard --master"),
                     new Group("Faults", "--faults --upgrade-from --skip-unchanged --pace --disk"),
-                    new Group("Load", "--time --clients --rate --keys --fixed-keys --timeout"),
+                    new Group(
+                            "Load",
+                            "--time --clients --rate --keys --fixed-keys --value-size --timeout"),
                     new Group(
                             "Checks and output",
                             "--claim --allow --ignore --stop-on-violation --json --verbose --results --keep --private --help"));
