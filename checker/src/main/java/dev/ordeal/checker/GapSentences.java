@@ -87,9 +87,10 @@ final class GapSentences {
     }
 
     private static String describe(String prefix, Obstacle obstacle, @Nullable Overload overload) {
-        boolean isDueToLoad = overload != null && obstacle.cause() != Obstacle.Cause.NOT_FELT;
+        boolean mayBeDueToLoad = obstacle.cause() != Obstacle.Cause.NOT_FELT;
         return join(
-                prefix + obstacle.problem(), isDueToLoad ? overload.advice() : obstacle.advice());
+                prefix + obstacle.problem(),
+                overload != null && mayBeDueToLoad ? overload.advice() : obstacle.advice());
     }
 
     private static String describe(Gap.NoOpportunity lack, @Nullable Overload overload) {

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -288,10 +289,9 @@ public final class Reach {
     }
 
     private Outage toOutage(StrikeRecord strike, Disruption disruption) {
-        String leader = strike.leader();
+        String leader = Objects.requireNonNullElse(strike.leader(), "");
         boolean hasLed =
-                leader != null
-                        && disruption.victims().contains(leader)
+                disruption.victims().contains(leader)
                         && leaders.whyDoubted(leader, strike.beganNanos()).isEmpty();
         Calls during = all.between(strike.inForceNanos(), strike.endedNanos());
         long othersWroteNanos =

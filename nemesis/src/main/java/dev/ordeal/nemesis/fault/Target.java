@@ -1,8 +1,8 @@
 package dev.ordeal.nemesis.fault;
 
-import dev.ordeal.nemesis.NodeId;
 import static java.util.function.Predicate.not;
 
+import dev.ordeal.nemesis.NodeId;
 import java.util.List;
 import java.util.Set;
 

@@ -53,7 +53,7 @@ final class BuildKitTest {
         Path docker = Files.createDirectory(directory.resolve(name)).resolve("docker");
         Files.writeString(docker, "#!/bin/sh\n" + script + "\n");
         assertThat(docker.toFile().setExecutable(true)).isTrue();
-        return docker.getParent().toString();
+        return directory.resolve(name).toString();
     }
 
     @Test

@@ -1,8 +1,6 @@
 package dev.ordeal.workloads.plan;
 
-import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.Services;
-import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import java.util.Collections;
 import java.util.List;
@@ -14,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param name the name of the tested system, or of the file that describes it
 /// @param bug the planted bug; null: none
-/// @param options the chosen values of [options that systems bring][TestedSystem#options], by name; a system ignores those of others
-/// @param upgradeFrom the version on which the nodes start if the plan has an [Upgrade]; null: none
+/// @param options the chosen values of options that systems bring, by name; a system ignores those of others
+/// @param upgradeFrom the version on which the nodes start if the plan has an upgrade; null: none
 public record SystemSpec(
         String name,
         ClusterKind cluster,

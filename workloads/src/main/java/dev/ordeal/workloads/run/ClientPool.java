@@ -7,7 +7,6 @@ import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.RunSpec;
-import dev.ordeal.workloads.plan.SpareClients;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +35,7 @@ final class ClientPool implements AutoCloseable {
     /// The clients from this one on belong to probes; 0 if probes share all clients.
     private final int firstOfProbes;
 
-    /// @param spares how many of the specified clients are [spare][SpareClients]
+    /// @param spares how many of the specified clients are spare ones
     /// @param reachesEveryNode whether nodes without a client of the load get one for the final reads
     ClientPool(
             RunSpec spec,

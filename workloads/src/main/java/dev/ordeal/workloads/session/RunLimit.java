@@ -112,12 +112,12 @@ public record RunLimit(long heapBytes, long diskBytes) {
         if (needed.heap() > heapBytes) {
             shortages.add(
                     "about %s of heap, but the JVM has %s"
-                            .formatted(formatSize(needed.heap()), formatSize(heapBytes)));
+                            .formatted(formatSize(needed.heap()), formatSize((double) heapBytes)));
         }
         if (needed.disk() > diskBytes) {
             shortages.add(
                     "about %s of disk space for the record, but %s is free"
-                            .formatted(formatSize(needed.disk()), formatSize(diskBytes)));
+                            .formatted(formatSize(needed.disk()), formatSize((double) diskBytes)));
         }
         if (needed.values() > MAX_VALUE_BYTES) {
             shortages.add(

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.run;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Connection;

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.run;
 import static dev.ordeal.workloads.run.ToyStore.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
 import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.RunRecord;

@@ -16,7 +16,7 @@ final class MutantProgramsIT {
             """
             ports: {client: 8000, peer: 9000}
             inherit: none
-            start: [python3, -S, -B, mutant.py, "{data}", "{id}", "{others:{id}={address:peer}}", %s]
+            start: [python3, -S, -B, mutant.py, "{data}", "{id}", "{others:{id}={address:peer}}", MUTANT]
             docker: {packages: [python3]}
             leader: "http://{ip}:{client}/leader"
             failover: true
@@ -35,7 +35,7 @@ final class MutantProgramsIT {
 
     private String run(String mutant, String cluster, int exitCode) throws IOException {
         DescribedService store = new DescribedService(directory);
-        store.write("mutant.py", DESCRIPTION.formatted(mutant));
+        store.write("mutant.py", DESCRIPTION.replace("MUTANT", mutant));
         return store.ordeal(
                 exitCode,
                 "run register --system DIR/ordeal.yaml --results DIR/results --faults partition --time 2s --rate 5 --keys 100 --seed 1 --cluster "
