@@ -99,7 +99,7 @@ final class IncidentReview {
         return latest;
     }
 
-    /// Adds the incidents, and an overload that has slowed the run down, to the finding about the run itself.
+    /// Adds the incidents, and an overload that has slowed the run down, to the finding of the check `assumptions`.
     private Finding noteEnvironment(Finding assumptions) {
         Finding noted =
                 findSlowdown()

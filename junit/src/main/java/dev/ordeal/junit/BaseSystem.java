@@ -15,7 +15,7 @@ sealed interface BaseSystem {
     /// @param hasOtherClient whether the test brings the client, so that a description needs none
     TestedSystem create(boolean hasOtherClient);
 
-    /// The name by which any process finds it without the test; empty if it has none.
+    /// The name under which `--system` finds this system, also in a process that does not run the test; empty if it has none.
     Optional<String> registeredName();
 
     /// An object of the test.

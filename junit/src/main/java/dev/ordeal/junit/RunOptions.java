@@ -68,7 +68,7 @@ final class RunOptions {
                 cluster, system instanceof Attached ? ClusterKind.ATTACH : RunDefaults.CLUSTER);
     }
 
-    /// Chooses the open settings so that a model of the test can check the run. Without the shortcuts of the built-in models, the
+    /// Chooses the options that the user has not set, so that the user's model can check the run. Without the shortcuts of the built-in models, the
     /// check takes time exponential in the number of concurrent calls on one state, and a search would draw fifty clients for one key.
     void fitTo(Model<?> model, TestedSystem system) {
         // Retiring a key needs to know what an empty one answers, which only the model does.

@@ -48,6 +48,8 @@ record SystemRun(Path results, SessionOptions sessions) {
     }
 
     /// Runs a stored plan once. In simulation, the outcome says whether that is the recorded run again.
+    ///
+    /// @param file where the plan was read from, beside the history of the recorded run
     SystemOutcome replay(Scenario plan, Path file) {
         SystemOutcome outcome = record(plan, sessions.adapting(LiveClusters::requireFaults));
         RunDirectory recorded =

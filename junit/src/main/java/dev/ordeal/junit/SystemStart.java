@@ -189,7 +189,7 @@ final class SystemStart {
                         "a simulation needs dev.ordeal:ordeal-virtual among the dependencies of the tests");
             }
             if (SystemName.parse(systemName).isPresent()) {
-                invocation.requireCallableElsewhere();
+                invocation.requireCallableInSimulation();
             }
         }
     }

@@ -37,8 +37,8 @@ record TestInvocation(
                         Program.quoted(plan.toString()));
     }
 
-    /// Checks that a simulation can call the test.
-    void requireCallableElsewhere() {
+    /// Checks that the JVM of a simulation can call the test method, which it can only pass an [Ordeal].
+    void requireCallableInSimulation() {
         for (Class<?> type : List.of(method.getParameterTypes())) {
             if (type != Ordeal.class) {
                 throw new IllegalArgumentException(

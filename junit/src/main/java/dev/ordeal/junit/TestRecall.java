@@ -42,7 +42,7 @@ final class TestRecall {
         this.ordeal = Ordeal.forRecall(Objects.requireNonNullElse(name.seed(), 1L), name.run());
     }
 
-    /// Returns the test as it was described when it started the run with this name.
+    /// Calls the test method again, stops it where it starts the run that the name identifies, and returns that run's description.
     ///
     /// @throws InvalidSystemException if its class is missing, or if it fails or ends before that run
     static SystemOrdeal recall(SystemName name) {

@@ -156,15 +156,15 @@ final class AttachedHost extends PublishedHost<String> {
         if (system.startedAt(node).equals(started.get(node))) {
             return false;
         }
-        requireOwnEnd(node);
+        requireNotStoppedFromOutside(node);
         noteStart(node);
         return true;
     }
 
     @Override
-    public void requireOwnEnd(NodeId node) {
+    public void requireNotStoppedFromOutside(NodeId node) {
         if (containers != null) {
-            containers.disturbances().requireOwnEnd(node);
+            containers.disturbances().requireNotStoppedFromOutside(node);
         }
     }
 

@@ -169,7 +169,7 @@ public interface NodeHost extends Shells, AutoCloseable {
     }
 
     /// Throws [ClusterException.EnvironmentFailed] if a node that should run was ended by somebody else. Called when it is found dead.
-    default void requireOwnEnd(NodeId node) {}
+    default void requireNotStoppedFromOutside(NodeId node) {}
 
     /// Throws [ClusterException.EnvironmentFailed] if somebody else has paused a running node, or has disconnected it. Called at the end
     /// of the run.

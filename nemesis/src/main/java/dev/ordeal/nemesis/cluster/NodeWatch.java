@@ -351,7 +351,7 @@ final class NodeWatch implements AutoCloseable {
             }
             boolean dead = running && !ended && now == Life.DEAD;
             if (dead) {
-                host.requireOwnEnd(node);
+                host.requireNotStoppedFromOutside(node);
             }
             boolean back = running && now == Life.RUNNING && host.cameBack(node);
             if (!dead && !back) {

@@ -32,7 +32,7 @@ public final class SuspensionWatch implements AutoCloseable {
         OPEN.add(this);
     }
 
-    /// Whether a suspension has ended after this time, even one that is not reported yet. Always false in simulation, which has no
+    /// Whether this process has resumed from a suspension after this time, even if that is not reported yet. Always false in simulation, which has no
     /// watch.
     static boolean wasSuspendedSince(long nanos) {
         return OPEN.stream()

@@ -127,7 +127,7 @@ public final class DisturbanceWatch {
                 && inspectIfRunning(container)
                         .filter(found -> !container.hasSameStart(found.state()))
                         .isPresent()) {
-            requireOwnEnd(node);
+            requireNotStoppedFromOutside(node);
             throw failDisturbed(node, container, "started again");
         }
     }
@@ -151,7 +151,7 @@ public final class DisturbanceWatch {
     }
 
     /// Throws if somebody else has ended the container. Call it when the node was found dead or restarted.
-    public void requireOwnEnd(NodeId node) {
+    public void requireNotStoppedFromOutside(NodeId node) {
         Container container = containers.get(node);
         if (container == null) {
             return;

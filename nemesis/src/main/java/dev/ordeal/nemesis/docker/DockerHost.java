@@ -855,8 +855,8 @@ final class DockerHost extends PublishedHost<String> {
     }
 
     @Override
-    public void requireOwnEnd(NodeId node) {
-        faults().disturbances().requireOwnEnd(node);
+    public void requireNotStoppedFromOutside(NodeId node) {
+        faults().disturbances().requireNotStoppedFromOutside(node);
     }
 
     @Override

@@ -92,7 +92,7 @@ final class DiskWatch implements AutoCloseable {
                 "the disk of %s is full".formatted(directory));
     }
 
-    /// Opens a new file of the record. A write that fails is repeated in the space of a reserve.
+    /// Opens a new file in the run's directory. If a write fails, it frees some reserved disk space and tries again.
     OutputStream open(Path file) {
         RandomAccessFile out =
                 ClusterException.attempt(
