@@ -43,7 +43,7 @@ enum ValueText {
                 whole.length() > maxLength && this == BRIEF
                         ? REPEATED.matcher(whole)
                                 .replaceAll(
-                                        run -> "$1$1$1…(×%d)".formatted(run.end() - run.start()))
+                                        run -> "$1$1$1…(×" + (run.end() - run.start()) + ")")
                         : whole;
         if (text.length() <= maxLength) {
             return text;
