@@ -42,8 +42,7 @@ enum ValueText {
         String text =
                 whole.length() > maxLength && this == BRIEF
                         ? REPEATED.matcher(whole)
-                                .replaceAll(
-                                        run -> "$1$1$1…(×" + (run.end() - run.start()) + ")")
+                                .replaceAll(run -> "$1$1$1…(×" + (run.end() - run.start()) + ")")
                         : whole;
         if (text.length() <= maxLength) {
             return text;
