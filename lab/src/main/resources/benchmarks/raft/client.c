@@ -1,7 +1,7 @@
 // The client for Ordeal: operations from standard input, one connection for each node, no retries.
 #include "wire.h"
 
-enum { MAX_NODES = 10, MAX_PENDING = 4096 };
+enum { MAX_NODES = 10, MAX_PENDING = 4096, MAX_LINE = 1 << 20 };
 static Connection nodes[MAX_NODES];
 static struct {
     int id, node;
@@ -14,6 +14,13 @@ static char *copy_token(char *p, char *to, int capacity) {
     if (n >= capacity) panic("too long: %s\n", p);
     if (strncmp(p, "null", 4)) memcpy(to, p, n);
     return p + n;
+}
+
+// Whether a string in the rest of the line is too long for an entry.
+static bool has_long_text(const char *p) {
+    for (const char *end; (p = strchr(p, '"')) && (end = strchr(p + 1, '"')); p = end + 1)
+        if (end - p + 1 >= TEXT_SIZE) return 1;
+    return 0;
 }
 
 static char *field(char *line, const char *name) {
@@ -42,6 +49,7 @@ static void send_request(char *line) {
     copy_token(field(line, "\"node\":"), endpoint, sizeof endpoint);
     copy_token(field(line, "\"key\":"), e->key, TEXT_SIZE);
     char *value = field(line, "\"value\":");
+    if (has_long_text(value)) return (void)printf("{\"id\":%d,\"type\":\"fail\",\"error\":\"value too long\"}\n", id);
     if (e->op == CAS) value = copy_token(value, e->expected, TEXT_SIZE);
     if (e->op != READ) copy_token(value, e->value, TEXT_SIZE);
     int node = atoi(name + 2);
@@ -66,7 +74,7 @@ static void print_answer(Message *m) {
 }
 
 int main(void) {
-    static char input[BUFFER_SIZE];
+    static char input[MAX_LINE];
     for (int size = 0;; fflush(stdout)) {
         struct pollfd fds[MAX_NODES] = {{0, POLLIN, 0}};
         for (int i = 1; i < MAX_NODES; i++)
@@ -80,7 +88,7 @@ int main(void) {
             if (!nodes[i].open) fail_pending(i);
         }
         if (!fds[0].revents) continue;
-        int n = read(0, input + size, BUFFER_SIZE - size);
+        int n = read(0, input + size, MAX_LINE - size);
         if (n <= 0) return 0;
         size += n;
         for (char *stop; (stop = memchr(input, '\n', size)); memmove(input, stop + 1, size -= stop + 1 - input))

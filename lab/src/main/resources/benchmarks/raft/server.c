@@ -43,7 +43,7 @@ static struct {
 static State state;  // Everything up to state.index is applied.
 static State snapshot;
 static struct {
-    int fd, index, size;  // Of the file with the chunks so far. It is open if fd is not 0.
+    int fd, index, term, size;  // Of the file with the chunks so far. It is open if fd is not 0.
 } incoming;
 static Entry ring[RING_SIZE];  // The entries after base_index, up to last_index.
 static int base_index, base_term, last_index, synced;
@@ -311,10 +311,11 @@ static void on_snapshot(Message *m, Message *reply) {
         if (bug_enabled("chunk-after-restart") && m->chunk.offset && !incoming.index)
             panic("got a chunk at byte %d, but needs byte 0\n", m->chunk.offset);
         // END
-        if (!incoming.fd || incoming.index != m->index) {
+        // The snapshots of two leaders at one index may have their keys in different orders.
+        if (!incoming.fd || incoming.index != m->index || incoming.term != m->term) {
             if (incoming.fd) close(incoming.fd);
             incoming.fd = open("incoming", O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
-            incoming.index = m->index, incoming.size = 0;
+            incoming.index = m->index, incoming.term = m->term, incoming.size = 0;
         }
         if (m->chunk.offset == incoming.size) write_all(incoming.fd, m->chunk.bytes, m->count), incoming.size += m->count;
         if (incoming.size < m->chunk.total) {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.nemesis.cluster.FreePorts;
 import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.system.FaultDefinition;
+import dev.ordeal.nemesis.system.FaultDefinition.At;
 import dev.ordeal.nemesis.system.FaultStep;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.virtual.kernel.Requirements;
@@ -128,6 +130,22 @@ final class TypedTestsIT {
                             history ->
                                     assertThat(history.operations())
                                             .anyMatch(each -> each.f().equals("read")))
+                    .run();
+        }
+
+        @OrdealTest(seeds = 1)
+        void probed(Ordeal ordeal) {
+            FaultStep probe =
+                    FaultStep.run(
+                            "look",
+                            scope -> {
+                                throw new IOException("nothing has changed");
+                            });
+            describe(ordeal.system(SUMS))
+                    .fault(
+                            FaultDefinition.of("visit", At.ONE, CLIENT.step("ask", server -> {}))
+                                    .probedBy(probe))
+                    .cluster("simulation")
                     .run();
         }
 
@@ -278,6 +296,12 @@ final class TypedTestsIT {
                 "name: sums\nstart: [perl, \"{here}/sums.pl\", \"{listen:client}\"]\nports: {client: 8000}\n");
         assertThat(run("described", Map.of("ordeal.cluster", "simulation")))
                 .isEqualTo(UserTests.PASSED);
+    }
+
+    @Test
+    void aStrikeWhoseProbeFailsDoesNotCount() {
+        needsSimulation();
+        assertThat(run("probed", Map.of())).contains("UNDECIDED", "nothing has changed");
     }
 
     @Test

@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Injection;
-import dev.ordeal.nemesis.fault.MembershipChange;
 import dev.ordeal.nemesis.fault.Wipe;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.DefinesFaults;
@@ -49,12 +48,6 @@ final class DefinedFaults {
     DefinedFaults(StepRun.Tools tools, StepTurns turns) {
         this.tools = tools;
         this.turns = turns;
-    }
-
-    static boolean hasSteps(Injection injection) {
-        return injection instanceof Injection.Steps
-                || (injection instanceof Injection.Reconfigured reconfigured
-                        && reconfigured.change() == MembershipChange.REPLACE);
     }
 
     /// The nodes and links that steps keep down, paused or cut at the moment.

@@ -146,7 +146,7 @@ final class FaultsInForce {
     }
 
     CompletableFuture<Void> strike(Injection injection) {
-        if (DefinedFaults.hasSteps(injection)) {
+        if (injection.hasSteps()) {
             return defined.strike(injection);
         }
         CompletableFuture<Void> struck =
@@ -265,7 +265,7 @@ final class FaultsInForce {
     }
 
     CompletableFuture<Void> heal(Injection injection) {
-        if (DefinedFaults.hasSteps(injection)) {
+        if (injection.hasSteps()) {
             return defined.heal(injection);
         }
         CompletableFuture<Void> struck = striking.remove(injection);
@@ -389,7 +389,7 @@ final class FaultsInForce {
 
     /// A node that is starting would look like a fault that was not lifted.
     CompletableFuture<ProbeResult> probe(Injection injection, boolean expectEffect) {
-        if (DefinedFaults.hasSteps(injection)) {
+        if (injection.hasSteps()) {
             return defined.probe(injection, expectEffect);
         }
         return expectEffect

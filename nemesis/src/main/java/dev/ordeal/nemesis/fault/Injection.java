@@ -69,6 +69,14 @@ public sealed interface Injection {
         return touched;
     }
 
+    /// Whether real nodes get it as a list of steps.
+    @Internal
+    default boolean hasSteps() {
+        return this instanceof Steps
+                || (this instanceof Reconfigured reconfigured
+                        && reconfigured.change() == MembershipChange.REPLACE);
+    }
+
     /// The links that it affects without cutting them.
     @Internal
     default SortedSet<Link> impairedLinks() {

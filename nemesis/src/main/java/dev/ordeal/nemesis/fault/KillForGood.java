@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Kills a node that never returns, so that the healing and the final reads depend on all the others. Only a search has it.
+/// Unless the plan names the node, it is a follower.
 @Internal
 public record KillForGood() implements OwnFault {
 
@@ -13,7 +14,8 @@ public record KillForGood() implements OwnFault {
 
     @Override
     public Traits traits() {
-        return new Traits("kill", Target.ONE, Kill.LASTING, Set.of(Control.KILL)).drawn(false);
+        Set<Control> needs = Target.FOLLOWER.needs(Control.KILL);
+        return new Traits("kill", Target.FOLLOWER, Kill.LASTING, needs).drawn(false);
     }
 
     @Override
@@ -23,6 +25,6 @@ public record KillForGood() implements OwnFault {
 
     @Override
     public Optional<Course> aim(Choice choice) {
-        return Choice.hit(Target.ONE.victims(choice), Injection.Lost::new);
+        return Choice.hit(Target.FOLLOWER.victims(choice), Injection.Lost::new);
     }
 }

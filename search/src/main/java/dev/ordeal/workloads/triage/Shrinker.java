@@ -5,6 +5,7 @@ import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.client.Padding;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
@@ -132,6 +133,7 @@ final class Shrinker {
             }
             endAtEvidence();
             listLateMessages();
+            shortenValues();
             take(Endings.ofLastRound(best));
             milderFaults();
             take(Endings.of(best));
@@ -196,6 +198,7 @@ final class Shrinker {
         do {
             before = best;
             texts();
+            shortenValues();
             endOfLoad();
             retries();
             strikes();
@@ -373,6 +376,16 @@ final class Shrinker {
         leaveOut(
                 UnusualTexts.in(best.plan()),
                 (it, left) -> it.with(UnusualTexts.keeping(left, it.plan())));
+    }
+
+    /// Takes the padding from the values, or else most of it.
+    private void shortenValues() {
+        int bytes = best.rules().settings().valueBytes();
+        take(
+                Stream.of(0, bytes / 16)
+                        .filter(fewer -> fewer == 0 || fewer >= Padding.MIN_BYTES)
+                        .distinct()
+                        .map(fewer -> best.withRules(best.rules().withValueBytes(fewer))));
     }
 
     private void retries() {

@@ -475,6 +475,9 @@ final class Strikes {
 
     private CompletableFuture<Long> injectSteps(
             Strike strike, Course course, @Nullable NodeId leader, StrikeProbe strikeProbe) {
+        if (!simulated && course.steps().stream().anyMatch(this::repeatsStepsInForce)) {
+            return skip(strike, "the same fault was still in force at its target");
+        }
         long began = scheduler.nanos();
         recorder.began(strike, course, leader);
         inForce.put(strike.id(), strike.fault().text());
@@ -502,6 +505,11 @@ final class Strikes {
         return CompletableFuture.allOf(steps.toArray(CompletableFuture[]::new))
                 .thenApply(
                         all -> steps.stream().mapToLong(CompletableFuture::join).max().orElse(0));
+    }
+
+    /// Whether the steps of this injection have run for another strike, and are not undone yet. They would not run again.
+    private boolean repeatsStepsInForce(Course.Step step) {
+        return step.injection().hasSteps() && holders.containsKey(step.injection());
     }
 
     /// Returns this percentage of the strike's duration, in nanoseconds.

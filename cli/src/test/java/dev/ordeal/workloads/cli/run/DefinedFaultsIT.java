@@ -2,8 +2,13 @@ package dev.ordeal.workloads.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.Scenario;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +87,38 @@ final class DefinedFaultsIT {
                 .content()
                 .contains("lost packets")
                 .doesNotContain("_xpad");
+    }
+
+    @Test
+    void aStrikeThatOverlapsTheSameFaultAtItsTargetIsSkipped() throws IOException {
+        DescribedService service = describe("faults: {visit: {do: {http: GET /members/all}}}");
+        service.ordeal(0, RUN + "visit:n2");
+        Scenario plan = PlanJson.read(Files.readString(latest("plan.json")));
+        Strike first = plan.strikes().getFirst();
+        Strike overlapping =
+                first.numbered(first.id() + 1).beginningAt(first.atNanos() + 1_000_000);
+        Files.writeString(
+                directory.resolve("twice.json"),
+                PlanJson.write(plan.withStrikes(List.of(first, overlapping))));
+
+        assertThat(service.ordeal(0, "replay DIR/twice.json --results DIR/results"))
+                .contains("1 of 2");
+        assertThat(latest("history.jsonl"))
+                .content()
+                .containsOnlyOnce("the same fault was still in force at its target");
+    }
+
+    @Test
+    void aViolationThatNeedsNoLongValuesIsShrunkToShortOnes() throws IOException {
+        DescribedService service = describe("faults: {compact: {do: {http: POST /compact/all}}}");
+        service.ordeal(1, RUN + "compact --nodes 1 --value-size 2000");
+
+        service.ordeal(
+                1,
+                "shrink " + latest("plan.json").toRealPath() + " --results DIR/results --tries 6");
+
+        Scenario shrunk = PlanJson.read(Files.readString(latest("plan.json")));
+        assertThat(shrunk.rules().settings().valueBytes()).isZero();
     }
 
     @Test

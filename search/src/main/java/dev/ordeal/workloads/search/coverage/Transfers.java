@@ -10,6 +10,7 @@ import dev.ordeal.virtual.protocol.Shapes;
 import dev.ordeal.virtual.world.Event;
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +26,8 @@ import java.util.stream.Stream;
 ///
 /// @param logged the number of those that a log has shown
 /// @param inTraffic the number of the others
-/// @param events the kinds of event during the transfers, at which later tries can strike. One that recurs, as that of a chunk does, is listed several times
+/// @param events the kinds of event during one of the transfers, in their order, at which later tries can strike. One that recurs, as that of
+///     a chunk does, is listed several times. Without a transfer: the unusual disk calls of a node that has returned
 public record Transfers(int logged, int inTraffic, List<String> events) implements Serializable {
 
     public static final Transfers NONE = new Transfers(0, 0, List.of());
@@ -39,14 +41,16 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
     private static final long CATCH_UP_NANOS = 10_000_000_000L;
 
     private static final int MIN_MESSAGE_BYTES = 256;
-    private static final int MAX_EVENTS = 24;
-    private static final int MAX_REPETITIONS = 3;
+    private static final int MAX_EVENTS = 40;
+    private static final int MAX_REPETITIONS = 4;
 
     /// A node may be behind from the beginning of a fault until it has had time to catch up.
-    private record Lag(String node, long fromNanos, long toNanos) {
+    private record Lag(String node, long fromNanos, long returnNanos) {
 
         boolean includes(String machine, long nanos) {
-            return node.equals(machine) && nanos >= fromNanos && nanos < toNanos;
+            return node.equals(machine)
+                    && nanos >= fromNanos
+                    && nanos < returnNanos + CATCH_UP_NANOS;
         }
     }
 
@@ -69,27 +73,35 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
         // Each transfer is known by the event that shows it, because the lags of a node overlap.
         Set<Event> logged = new HashSet<>();
         Set<Event> inTraffic = new HashSet<>();
-        List<String> kinds = new ArrayList<>();
+        List<String> kinds = List.of();
         for (Lag lag : lags) {
             List<Event> messages =
                     unusual.stream().filter(it -> lag.includes(it.peer(), it.nanos())).toList();
+            List<Event> work = findWorkOfReceiver(lag, messages, rareWork);
             Optional<Event> line = findLine(lag, logs);
             Optional<Event> rename =
-                    messages.stream()
-                            .findFirst()
-                            .flatMap(first -> findRename(lag, first, rareWork));
+                    work.stream().filter(event -> event.kind().startsWith("rename ")).findFirst();
             if (line.isPresent()) {
                 logged.add(line.get());
-            } else if (rename.isPresent() && lines.isEmpty() && logs.isEmpty()) {
+            } else if (rename.isPresent()
+                    && !messages.isEmpty()
+                    && lines.isEmpty()
+                    && logs.isEmpty()) {
                 inTraffic.add(rename.get());
             } else {
                 continue;
             }
             List<Event> signs = Stream.concat(line.stream(), rename.stream()).toList();
-            kinds.addAll(findKindsDuring(lag, messages, signs, rareWork));
+            List<String> ofThis = listKindsUntilLast(signs, messages, work);
+            kinds = ofThis.size() > kinds.size() ? ofThis : kinds;
         }
-        return new Transfers(
-                logged.size(), inTraffic.size(), kinds.stream().limit(MAX_EVENTS).toList());
+        if (kinds.isEmpty()) {
+            kinds =
+                    listKinds(
+                            findWorkOfReceiver(lags.getFirst(), List.of(), rareWork).stream()
+                                    .filter(event -> Event.isOfDisk(event.kind())));
+        }
+        return new Transfers(logged.size(), inTraffic.size(), kinds);
     }
 
     private static List<Lag> findLags(History history) {
@@ -103,9 +115,9 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
                     && !lifted.fault().kind().equals("chore")) {
                 for (FaultInjected injected :
                         inForce.getOrDefault(lifted.fault().strike(), List.of())) {
-                    long until = lifted.timeNanos() + CATCH_UP_NANOS;
+                    long back = lifted.timeNanos();
                     nodesAway(injected)
-                            .forEach(node -> lags.add(new Lag(node, injected.timeNanos(), until)));
+                            .forEach(node -> lags.add(new Lag(node, injected.timeNanos(), back)));
                 }
             }
         }
@@ -171,35 +183,35 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
                 .or(() -> during.stream().findFirst());
     }
 
-    private static Optional<Event> findRename(Lag lag, Event firstMessage, List<Event> events) {
-        return events.stream()
-                .filter(event -> event.nanos() > firstMessage.nanos())
+    /// The rare work of a node from the first unusual message on, or else from its return.
+    private static List<Event> findWorkOfReceiver(
+            Lag lag, List<Event> messages, List<Event> rareWork) {
+        long from = messages.isEmpty() ? lag.returnNanos : messages.getFirst().nanos();
+        return rareWork.stream()
+                .filter(event -> event.nanos() >= from)
                 .filter(event -> lag.includes(event.machine(), event.nanos()))
-                .filter(event -> event.kind().startsWith("rename "))
-                .findFirst();
+                .toList();
     }
 
-    /// The unusual messages, and what the receiver logs and writes from the first of them to the last sign of the transfer.
-    private static List<String> findKindsDuring(
-            Lag lag, List<Event> messages, List<Event> signs, List<Event> events) {
+    /// The kinds of the messages and of the receiver's work, up to the last sign of the transfer.
+    private static List<String> listKindsUntilLast(
+            List<Event> signs, List<Event> messages, List<Event> work) {
         long to = signs.stream().mapToLong(Event::nanos).max().orElseThrow();
-        List<Event> before = messages.stream().filter(message -> message.nanos() <= to).toList();
-        long from =
-                Stream.concat(before.stream(), signs.stream())
-                        .mapToLong(Event::nanos)
-                        .min()
-                        .orElse(to);
-        Lag transfer = new Lag(lag.node, from, to + 1);
+        return listKinds(
+                Stream.of(messages, work, signs)
+                        .flatMap(List::stream)
+                        .distinct()
+                        .filter(event -> event.nanos() <= to)
+                        .sorted(Comparator.comparingLong(Event::nanos)));
+    }
+
+    /// Of a long list, the end is kept, where the snapshot is installed.
+    private static List<String> listKinds(Stream<Event> events) {
         Map<String, Integer> counts = new HashMap<>();
-        return Stream.of(
-                        signs.stream(),
-                        before.stream(),
-                        events.stream()
-                                .filter(event -> transfer.includes(event.machine(), event.nanos())))
-                .flatMap(some -> some)
-                .distinct()
-                .map(Event::recurringKind)
-                .filter(kind -> counts.merge(kind, 1, Integer::sum) <= MAX_REPETITIONS)
-                .toList();
+        List<String> kinds =
+                events.map(Event::recurringKind)
+                        .filter(kind -> counts.merge(kind, 1, Integer::sum) <= MAX_REPETITIONS)
+                        .toList();
+        return List.copyOf(kinds.subList(Math.max(0, kinds.size() - MAX_EVENTS), kinds.size()));
     }
 }

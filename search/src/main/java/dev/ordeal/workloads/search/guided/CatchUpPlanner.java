@@ -17,7 +17,6 @@ import dev.ordeal.workloads.search.strategy.CatchUpStrikes;
 import dev.ordeal.workloads.search.strategy.EventCatalog;
 import dev.ordeal.workloads.search.strategy.Weights;
 import dev.ordeal.workloads.search.strategy.Window;
-import dev.ordeal.workloads.workload.OperationMix;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,8 +26,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// Draws the tries in which a node must catch up. They have a load of their own: many writes while the node is away, so that the others
-/// compact their logs. Later writes go to other keys, so that they overwrite nothing that the transfer may have damaged.
+/// Draws the tries in which a node must catch up. They have [a load of their own][CatchUpLoad], and [strikes][CatchUpStrikes] at the
+/// events that earlier transfers have shown.
 final class CatchUpPlanner {
 
     /// One of this many tries is such a try. Their numbers are odd, because the even ones may have [rounds][RoundPlanner].
@@ -39,8 +38,12 @@ final class CatchUpPlanner {
     /// After this many such tries without a transfer, the search has them a quarter as often.
     private static final int PATIENT_TRIES = 8;
 
-    private static final int MAX_EVENTS = 200;
-    private static final int LATER_KEYS = 2;
+    private static final int MAX_KEPT_TRANSFERS = 16;
+
+    /// The bounds of [#leastWrites].
+    private static final int MIN_WRITES = 100;
+
+    private static final int MAX_WRITES = 700;
 
     /// The names of settings and chores that may decide when a log is compacted.
     private static final Pattern COMPACTION =
@@ -51,10 +54,28 @@ final class CatchUpPlanner {
     private final EventCatalog events;
     private final TestedSystem system;
 
-    /// Each kind as often as it was seen, so that those of every transfer are drawn most.
-    private final List<String> transferEvents = new ArrayList<>();
+    /// What has shown a transfer, from the weakest sign to the strongest.
+    private enum Sign {
+        NONE,
+        TRAFFIC,
+        LOG;
 
-    private boolean logsTransfers;
+        static Sign of(Transfers seen) {
+            if (seen.logged() > 0) {
+                return LOG;
+            }
+            return seen.inTraffic() > 0 ? TRAFFIC : NONE;
+        }
+    }
+
+    /// The kinds of event in each of the latest transfers with the strongest sign.
+    private final List<List<String>> transferEvents = new ArrayList<>();
+
+    /// An absence gets from this many operations to three times as many. The number rises after a try without a transfer and falls after
+    /// one with it, so that it settles where about three tries in four have one.
+    private double leastWrites = 200;
+
+    private Sign strongest = Sign.NONE;
     private int learnedTries;
 
     CatchUpPlanner(Space space, Swarm swarm, StateSizes sizes, EventCatalog events) {
@@ -65,24 +86,30 @@ final class CatchUpPlanner {
     }
 
     /// Takes a try of the generation that is over.
-    void learn(int index, Transfers seen) {
+    ///
+    /// @param wasPlannedHere whether [#draw] has drawn that try
+    void learn(int index, boolean wasPlannedHere, Transfers seen) {
         learnedTries = index + 1;
-        // The traffic is a weaker sign than a log.
-        if (seen.logged() > 0 && !logsTransfers) {
-            logsTransfers = true;
+        Sign sign = Sign.of(seen);
+        if (wasPlannedHere) {
+            double factor = sign == Sign.NONE ? 1.35 : 0.9;
+            leastWrites = Math.clamp(factor * leastWrites, MIN_WRITES, MAX_WRITES);
+        }
+        if (sign.compareTo(strongest) > 0) {
+            strongest = sign;
             transferEvents.clear();
         }
-        if (logsTransfers && seen.logged() == 0) {
-            return;
+        if (sign == strongest && !seen.events().isEmpty()) {
+            transferEvents.add(seen.events());
         }
-        seen.events().stream()
-                .filter(kind -> transferEvents.size() < MAX_EVENTS)
-                .forEach(transferEvents::add);
+        if (transferEvents.size() > MAX_KEPT_TRANSFERS) {
+            transferEvents.removeFirst();
+        }
     }
 
     boolean plans(int index, Space space) {
         int interval = INTERVAL_WITH_TRANSFERS;
-        if (transferEvents.isEmpty()) {
+        if (strongest == Sign.NONE) {
             interval = learnedTries > PATIENT_TRIES * INTERVAL ? 4 * INTERVAL : INTERVAL;
         }
         return index % interval == interval - 1 && isPossibleIn(space);
@@ -101,10 +128,11 @@ final class CatchUpPlanner {
 
     /// @param hadFailover whether the survey has shown that the system goes on without its leader
     Candidate draw(Space space, int nodes, long electionNanos, boolean hadFailover, Rng rng) {
-        // Without a transfer so far, the system may need more writes until it compacts.
+        int valueBytes = sizes.drawValueBytesOfLargeState(rng);
         long writes =
-                rng.logBetween(
-                        100, transferEvents.isEmpty() && learnedTries > INTERVAL ? 2_000 : 600);
+                Math.min(
+                        rng.logBetween((long) leastWrites, 3 * (long) leastWrites),
+                        StateSizes.computeMaxOperations(valueBytes) / 3);
         long absenceNanos =
                 Math.max(
                         rng.logBetween(2 * electionNanos, 6 * electionNanos),
@@ -117,22 +145,24 @@ final class CatchUpPlanner {
                         needed,
                         leads,
                         leads + rng.between(3 * electionNanos, 5 * electionNanos));
-        int keys =
-                sizes.drawKeys(Weights.CATCH_UP_MANY_KEYS_PERCENT, rng)
-                        .orElse((int) rng.between(12, 36));
-        double rate =
-                space.either(Space.Part.RATE, space.base().rate(), writes * 1e9 / absenceNanos);
+        long earlierAbsence =
+                strongest != Sign.NONE && rng.percent(Weights.CATCH_UP_TWICE_PERCENT)
+                        ? absenceNanos + 4 * electionNanos
+                        : 0;
+        long startNanos = electionNanos + earlierAbsence;
+        List<RunPlan.Period> periods =
+                new CatchUpLoad(space, times, electionNanos, earlierAbsence, writes)
+                        .draw(sizes.drawKeysOfLargeState(rng), rng);
         Scenario load =
-                swarm.inPeriods(
-                        swarm.drawn(nodes, electionNanos, rng),
-                        periods(space, times, electionNanos, rate, keys, rng),
-                        drawSettings(rng));
-        load = sizes.withDrawnValueSize(load, Weights.CATCH_UP_LONG_VALUES_PERCENT, rng);
-        long endNanos = electionNanos + times.end();
+                StateSizes.withValueSize(
+                        swarm.inPeriods(
+                                swarm.drawn(nodes, electionNanos, rng), periods, drawSettings(rng)),
+                        valueBytes);
+        long endNanos = startNanos + times.end();
         Window window =
                 new Window(
                         load.spec().with(space.faults(nodes)),
-                        electionNanos,
+                        startNanos,
                         endNanos,
                         electionNanos,
                         Objects.requireNonNullElse(load.timing(), Timing.CALM),
@@ -144,46 +174,11 @@ final class CatchUpPlanner {
                         && system instanceof Leadership
                         && space.faults(nodes).contains(new Kill(Target.ONE))
                         && Explorable.of(system).tolerates().getOrDefault(KillForGood.NAME, true);
-        return new Candidate(load, endNanos)
-                .continued(
-                        0,
-                        new CatchUpStrikes(window, times, List.copyOf(transferEvents), mayLoseNode)
-                                .draw(),
-                        endNanos);
-    }
-
-    /// Writes to the keys until the laggard is back, or until it is needed; writes to other keys; reads of the first ones.
-    private static List<RunPlan.Period> periods(
-            Space space, Takeover times, long startNanos, double rate, int drawnKeys, Rng rng) {
-        boolean hasFixedKeys = space.fixed().contains(Space.Part.KEYS);
-        int keys = hasFixedKeys ? space.base().keys() : drawnKeys;
-        double calmRate =
-                space.either(Space.Part.RATE, rate, 60e9 / (times.leads() - times.needed()));
-        long busyUntil =
-                startNanos
-                        + (rng.percent(Weights.CATCH_UP_WRITES_IN_TRANSFER_PERCENT)
-                                ? times.returns() + rng.logBetween(startNanos / 8, 2 * startNanos)
-                                : times.returns());
-        long leadsNanos = startNanos + times.leads();
-        return List.of(
-                new RunPlan.Period(0, busyUntil, rate, OperationMix.CHANGES, 0, keys),
-                new RunPlan.Period(
-                        busyUntil,
-                        leadsNanos,
-                        calmRate,
-                        OperationMix.CHANGES,
-                        hasFixedKeys ? 0 : keys,
-                        hasFixedKeys ? 1 : LATER_KEYS),
-                // It goes on beyond the end, as room for new tails.
-                new RunPlan.Period(
-                        leadsNanos,
-                        startNanos
-                                + times.end()
-                                + Math.max(Window.SECOND, times.end() - times.leads()),
-                        calmRate,
-                        OperationMix.READS,
-                        0,
-                        keys));
+        List<String> kinds =
+                transferEvents.isEmpty() ? CatchUpStrikes.LIKELY_EVENTS : rng.oneOf(transferEvents);
+        CatchUpStrikes strikes =
+                new CatchUpStrikes(window, times, earlierAbsence, kinds, mayLoseNode);
+        return new Candidate(load, endNanos).continued(0, strikes.draw(), endNanos);
     }
 
     /// Mostly the smallest values of the settings that are about compaction.

@@ -250,6 +250,12 @@ final class GuidedPlans implements PlanSource {
         ApplicationPlanner application = planner.application;
         bounds.add(seen, application == null ? List.of() : application.count(index, seen));
         planner.sizes.findTrial(index).ifPresent(trial -> bounds.addTrial(trial, seen));
+        boolean madeNodeCatchUp = planner.makesNodeCatchUp(index);
+        Transfers transfers =
+                Optional.ofNullable(seen.measurements())
+                        .map(Measurements::transfers)
+                        .orElse(Transfers.NONE);
+        pending.add(() -> planner.catchUp.learn(index, madeNodeCatchUp, transfers));
         if (application != null) {
             pending.add(() -> application.learn(index, seen));
         }
@@ -305,11 +311,6 @@ final class GuidedPlans implements PlanSource {
         Optional.ofNullable(delta.observation().measurements())
                 .map(Measurements::startCost)
                 .ifPresent(cost -> planner.rounds.learn(index, cost));
-        planner.catchUp.learn(
-                index,
-                Optional.ofNullable(delta.observation().measurements())
-                        .map(Measurements::transfers)
-                        .orElse(Transfers.NONE));
         if (delta.observation().result() == ExitCode.VALID) {
             planner.sizes.learnValid(index);
         }

@@ -123,6 +123,14 @@ final class Planner {
         return application == null && CatchUpPlanner.isPossibleIn(space);
     }
 
+    /// Whether this try of the current generation does so.
+    boolean makesNodeCatchUp(int index) {
+        return application == null
+                && index >= surveys()
+                && sizes.findTrial(index).isEmpty()
+                && catchUp.plans(index, space);
+    }
+
     int surveys() {
         return surveyed.size();
     }
@@ -211,7 +219,7 @@ final class Planner {
         if (trial.isPresent()) {
             return sizes.plan(trial.get());
         }
-        if (catchUp.plans(index, space)) {
+        if (makesNodeCatchUp(index)) {
             int nodes = drawnNodes(rng);
             return catchUp.draw(
                     space,

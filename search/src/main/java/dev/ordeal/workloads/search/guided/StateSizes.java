@@ -5,8 +5,10 @@ import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.coverage.Candidate;
+import dev.ordeal.workloads.search.strategy.Weights;
 import dev.ordeal.workloads.search.strategy.Window;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +20,9 @@ import java.util.OptionalInt;
 final class StateSizes {
 
     private static final int MANY_KEYS = 300;
+
+    /// It leaves room for the further keys of a try.
+    private static final int MAX_DRAWN_KEYS = MANY_KEYS * 9 / 10;
 
     /// The bytes that all operations of a try may carry together.
     private static final long MAX_BYTES_OF_TRY = 16_000_000;
@@ -102,7 +107,7 @@ final class StateSizes {
     /// Draws a large number of keys with this probability, if the store takes them.
     OptionalInt drawKeys(int percent, Rng rng) {
         return takesManyKeys && rng.percent(percent)
-                ? OptionalInt.of((int) rng.logBetween(20, MANY_KEYS * 9 / 10))
+                ? OptionalInt.of((int) rng.logBetween(20, MAX_DRAWN_KEYS))
                 : OptionalInt.empty();
     }
 
@@ -111,14 +116,37 @@ final class StateSizes {
         long operations = plan.plan().arrivals().size();
         List<Integer> affordable =
                 valueSizes.stream()
-                        .filter(bytes -> bytes * operations <= MAX_BYTES_OF_TRY)
+                        .filter(bytes -> operations <= computeMaxOperations(bytes))
                         .toList();
         return !affordable.isEmpty() && rng.percent(percent)
                 ? withValueSize(plan, rng.oneOf(affordable))
                 : plan;
     }
 
-    private static Scenario withValueSize(Scenario plan, int bytes) {
+    /// Draws the length of the values for a try in which a node must catch up; 0: short ones. Snapshots are often sent in chunks of a
+    /// megabyte, so the longest values are drawn most.
+    int drawValueBytesOfLargeState(Rng rng) {
+        if (valueSizes.isEmpty() || !rng.percent(Weights.CATCH_UP_LONG_VALUES_PERCENT)) {
+            return 0;
+        }
+        return rng.percent(Weights.CATCH_UP_LONGEST_VALUES_PERCENT)
+                ? Collections.max(valueSizes)
+                : rng.oneOf(valueSizes);
+    }
+
+    int drawKeysOfLargeState(Rng rng) {
+        return (int)
+                (takesManyKeys && rng.percent(Weights.CATCH_UP_MANY_KEYS_PERCENT)
+                        ? rng.between(40, MAX_DRAWN_KEYS)
+                        : rng.between(12, 36));
+    }
+
+    /// The number of operations with such values that a try can afford.
+    static long computeMaxOperations(int valueBytes) {
+        return MAX_BYTES_OF_TRY / Math.max(1, valueBytes);
+    }
+
+    static Scenario withValueSize(Scenario plan, int bytes) {
         return plan.withRules(plan.rules().withValueBytes(bytes));
     }
 }

@@ -65,7 +65,7 @@ public record EventRule(
     }
 
     /// The node at the event takes the place of a leader.
-    private static boolean fits(Fault fault, String event) {
+    static boolean fits(Fault fault, String event) {
         return !fault.aimsAtTheLeader()
                 && (fault != CallFault.FAIL || EventCatalog.writesOrSyncs(event))
                 && (fault != CallFault.HOLD || Event.isMessage(event));

@@ -127,19 +127,27 @@ public final class Weights {
             List.of("kill", "kill", "kill", "partition", "pause");
 
     // CatchUpPlanner and CatchUpStrikes
-    public static final int CATCH_UP_LONG_VALUES_PERCENT = 50;
-    public static final int CATCH_UP_MANY_KEYS_PERCENT = 40;
-    public static final int CATCH_UP_SMALLEST_SETTING_PERCENT = 75;
-    public static final int CATCH_UP_WRITES_IN_TRANSFER_PERCENT = 50;
+    public static final int CATCH_UP_LONG_VALUES_PERCENT = 60;
+    public static final int CATCH_UP_LONGEST_VALUES_PERCENT = 35;
+    public static final int CATCH_UP_MANY_KEYS_PERCENT = 55;
+    public static final int CATCH_UP_KEY_GROUPS_PERCENT = 80;
+    public static final int CATCH_UP_SMALLEST_SETTING_PERCENT = 90;
+    public static final int CATCH_UP_WRITES_IN_TRANSFER_PERCENT = 40;
+    public static final int CATCH_UP_TWICE_PERCENT = 20;
     public static final int CATCH_UP_EMPTY_PERCENT = 50;
-    public static final int CATCH_UP_LOSS_PERCENT = 60;
-    public static final int CATCH_UP_EARLY_LOSS_PERCENT = 50;
-    public static final int CATCH_UP_SENDER_PERCENT = 40;
-    public static final int CATCH_UP_LATER_CALL_PERCENT = 30;
-    public static final int CATCH_UP_MAX_OCCURRENCE = 4;
-    public static final List<Integer> CATCH_UP_INTERRUPTION_COUNTS = List.of(0, 1, 1, 2, 2, 3, 4);
+    public static final int CATCH_UP_FOLLOWER_LOSS_PERCENT = 35;
+    public static final int CATCH_UP_LEADER_LOSS_PERCENT = 50;
+    public static final int CATCH_UP_SENDER_PERCENT = 25;
+    public static final int CATCH_UP_CALL_FAULT_PERCENT = 15;
+    public static final int CATCH_UP_CRASH_IN_INSTALL_PERCENT = 35;
+    public static final int CATCH_UP_MAX_CALLS_OF_INSTALL = 8;
+    public static final int CATCH_UP_LATER_ATTEMPT_PERCENT = 50;
+    public static final int CATCH_UP_RESTART_PERCENT = 40;
+    public static final int CATCH_UP_EARLY_RESTART_PERCENT = 65;
+    public static final List<Integer> CATCH_UP_INTERRUPTION_COUNTS =
+            List.of(0, 1, 1, 2, 2, 2, 3, 3);
     public static final List<String> CATCH_UP_ABSENCES =
-            List.of("kill", "kill", "partition", "pause");
+            List.of("kill", "kill", "partition", "partition", "pause");
     public static final List<String> CATCH_UP_INTERRUPTIONS =
             List.of("kill", "kill", "power", "power", "partition", "pause");
 

@@ -22,7 +22,7 @@ class TransfersTest {
                         message(31, "send chunk <512", "n3"),
                         message(32, "send chunk <512", "n3"),
                         new Event(33, "n3", "rename snapshot", ""));
-        List<String> events = List.of("rename snapshot", "send chunk <512", "send chunk <512");
+        List<String> events = List.of("send chunk <512", "send chunk <512", "rename snapshot");
         assertThat(transfers).isEqualTo(new Transfers(0, 1, events));
     }
 
@@ -36,6 +36,26 @@ class TransfersTest {
                         message(33, "send bulk <4096", "n3"),
                         new Event(34, "n3", "rename meta", ""));
         assertThat(transfers).isEqualTo(Transfers.NONE);
+    }
+
+    @Test
+    void theWorkOfTheReceiverBelongsToALoggedTransferWithUsualMessages() {
+        Transfers transfers =
+                find(
+                        List.of(),
+                        line(31, "receiving snapshot"),
+                        message(32, "send append <4096", "n3"),
+                        new Event(33, "n3", "write part", ""),
+                        new Event(34, "n3", "rename snapshot", ""),
+                        new Event(35, "n3", "write later", ""));
+        assertThat(transfers.events())
+                .containsExactly("log receiving snapshot", "write part", "rename snapshot");
+    }
+
+    @Test
+    void unusualDiskCallsAfterTheReturnAreKeptWithoutATransfer() {
+        assertThat(find(List.of(), new Event(33, "n3", "write part", "")))
+                .isEqualTo(new Transfers(0, 0, List.of("write part")));
     }
 
     @Test

@@ -3,7 +3,9 @@ name: raft-store
 docker: {build: image}
 inherit: none
 ports: {client: 8000, peer: 9000}
-start: [raft-store, -id, "{address:client}", -listen, "{listen:client}", -peer, "{address:peer}", -data, "{data}"]
+start: [raft-store, -id, "{address:client}", -listen, "{listen:client}", -peer, "{address:peer}", -data, "{data}",
+        -log-entries, "{setting:SNAPSHOT_ENTRIES}"]
+settings: {SNAPSHOT_ENTRIES: [8192, 20]}
 bootstrap: {args: [-bootstrap]}
 join: {http: "POST /join?id={address:client}&peer={address:peer}"}
 leader: "http://{ip}:{client}/status"

@@ -31,6 +31,7 @@ var (
 	localReads = flag.Bool("local-reads", false, "answer reads from the local state, which may lag")
 	earlyAck   = flag.Bool("early-ack", false, "a bug: acknowledge writes before they are committed")
 
+	logEntries     = flag.Uint64("log-entries", 8192, "take a snapshot after this many entries, and keep as many in the log")
 	fastHeartbeats = flag.Bool("fast-heartbeats", false, "a bug of the library: handle heartbeats beside the main loop")
 )
 
@@ -204,6 +205,9 @@ func startRaft(state *machine) *raft.Raft {
 	config.LogLevel = "INFO"
 	config.HeartbeatTimeout = timeout / 2
 	config.ElectionTimeout = timeout / 2
+	config.SnapshotInterval = timeout / 2
+	config.SnapshotThreshold = *logEntries
+	config.TrailingLogs = *logEntries
 	node, err := raft.NewRaft(config, state, disk, disk, snapshots, serialHeartbeats{transport})
 	check(err)
 
