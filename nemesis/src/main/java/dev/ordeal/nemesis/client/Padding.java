@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Makes values long on their way to the system, and short again on their way back, so that plans and histories stay small. `17` is sent
-/// as `17_xpadkqzw…`. The letters follow from the value, so every byte that comes back is checked, and they compress badly.
+/// as `17_xpad4k0q7z…`. The padding follows from the value, so every byte that comes back is checked, and it compresses badly. Every second
+/// character is a digit, because a search takes such words in messages and logs for numbers, and not for new kinds of event.
 ///
 /// @param bytes the length of a padded value
 @Internal
@@ -24,7 +25,7 @@ public record Padding(int bytes) {
             List.of("register", "append", "set", "queue", "watch", "list-append", "rw-register");
 
     private static final String MARK = "_xpad";
-    private static final Pattern PADDING = Pattern.compile(MARK + "[a-z]*+");
+    private static final Pattern PADDING = Pattern.compile(MARK + "(?:[0-9][a-z]?)*+");
     private static final int MAX_QUOTED = 20;
 
     private static final Set<String> WITH_VALUE =
@@ -65,9 +66,9 @@ public record Padding(int bytes) {
 
     private String pad(String value) {
         StringBuilder padded = new StringBuilder(bytes).append(value).append(MARK);
-        SplittableRandom letters = new SplittableRandom(value.hashCode());
-        while (padded.length() < bytes) {
-            padded.append((char) ('a' + letters.nextInt(26)));
+        SplittableRandom random = new SplittableRandom(value.hashCode());
+        for (boolean isDigit = true; padded.length() < bytes; isDigit = !isDigit) {
+            padded.append((char) (isDigit ? '0' + random.nextInt(10) : 'a' + random.nextInt(26)));
         }
         return padded.toString();
     }

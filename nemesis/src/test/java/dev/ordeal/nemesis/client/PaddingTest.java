@@ -17,7 +17,7 @@ final class PaddingTest {
 
     @Test
     void aValueComesBackShort() {
-        assertThat(SENT).hasSize(100).matches("17_xpad[a-z]+");
+        assertThat(SENT).hasSize(100).matches("17_xpad([0-9][a-z]?)+");
         assertThat(read(SENT)).isEqualTo(Completion.saw("17"));
         assertThat(read(List.of(SENT, SENT))).isEqualTo(Completion.saw(List.of("17", "17")));
         assertThat(read(null)).isEqualTo(Completion.saw(null));
@@ -58,5 +58,7 @@ final class PaddingTest {
     void errorsAndLogLinesQuoteTheShortValue() {
         assertThat(Padding.removeFrom("applies 3: k1=" + SENT + " at n1"))
                 .isEqualTo("applies 3: k1=17 at n1");
+        String longest = new Padding(1_000_000).addTo(Operation.write("k1", "17")).text();
+        assertThat(Padding.removeFrom(longest)).isEqualTo("17");
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The transfers of a snapshot to a node that was away, in one try. A transfer shows in a line of a log, or in the traffic: the node gets
-/// large messages of a sort that nodes never get otherwise, and then renames a file that no start renames.
+/// large messages of a sort that nodes never get otherwise, or writes a file that they never write otherwise, and then renames a file.
 ///
 /// @param logged the number of those that a log has shown
 /// @param inTraffic the number of the others
@@ -47,6 +47,11 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
     /// A node may be behind from the beginning of a fault until it has had time to catch up.
     private record Lag(String node, long fromNanos, long returnNanos) {
 
+        /// Whether the node did this while it was catching up.
+        boolean isAfterReturn(Event event) {
+            return event.nanos() >= returnNanos && includes(event.machine(), event.nanos());
+        }
+
         boolean includes(String machine, long nanos) {
             return node.equals(machine)
                     && nanos >= fromNanos
@@ -69,7 +74,14 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
                         .filter(event -> pattern.matcher(event.line()).find())
                         .toList();
         List<Event> unusual = findUnusualMessages(events, lags);
-        List<Event> rareWork = findRareWork(events, Features.phaseNanos(history, RunPhase.LOAD));
+        long loadNanos = Features.phaseNanos(history, RunPhase.LOAD);
+        List<Event> rareWork = findRareWork(events, loadNanos);
+        // After a fault in the first start, nothing has shown which traffic is usual.
+        boolean readsTraffic =
+                lines.isEmpty()
+                        && logs.isEmpty()
+                        && lags.stream().allMatch(lag -> lag.fromNanos >= loadNanos);
+        List<Event> partWrites = findWritesOnlyAfterReturns(events, lags);
         // Each transfer is known by the event that shows it, because the lags of a node overlap.
         Set<Event> logged = new HashSet<>();
         Set<Event> inTraffic = new HashSet<>();
@@ -79,15 +91,14 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
                     unusual.stream().filter(it -> lag.includes(it.peer(), it.nanos())).toList();
             List<Event> work = findWorkOfReceiver(lag, messages, rareWork);
             Optional<Event> line = findLine(lag, logs);
-            Optional<Event> rename =
-                    work.stream().filter(event -> event.kind().startsWith("rename ")).findFirst();
+            Optional<Event> renameOfPart = findRenameAfter(partWrites, lag, events);
+            Optional<Event> rename = renameOfPart.or(() -> findRename(work.stream()));
+            boolean showsInTraffic =
+                    renameOfPart.isPresent() || (rename.isPresent() && !messages.isEmpty());
             if (line.isPresent()) {
                 logged.add(line.get());
-            } else if (rename.isPresent()
-                    && !messages.isEmpty()
-                    && lines.isEmpty()
-                    && logs.isEmpty()) {
-                inTraffic.add(rename.get());
+            } else if (showsInTraffic && readsTraffic) {
+                inTraffic.add(rename.orElseThrow());
             } else {
                 continue;
             }
@@ -181,6 +192,46 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
                 .filter(line -> line.machine().equals(lag.node))
                 .findFirst()
                 .or(() -> during.stream().findFirst());
+    }
+
+    /// The writes to files that only one node writes, and only after it has returned, as that for a snapshot which it receives.
+    private static List<Event> findWritesOnlyAfterReturns(List<Event> events, List<Lag> lags) {
+        Map<Boolean, List<Event>> writes =
+                events.stream()
+                        .filter(event -> event.kind().startsWith("write "))
+                        .collect(
+                                Collectors.partitioningBy(event ->
+                                        lags.stream().anyMatch(lag -> lag.isAfterReturn(event))));
+        Set<String> usualKinds =
+                writes.getOrDefault(false, List.of()).stream()
+                        .map(Event::recurringKind)
+                        .collect(Collectors.toSet());
+        return writes.getOrDefault(true, List.of()).stream()
+                .filter(event -> !usualKinds.contains(event.recurringKind()))
+                .collect(Collectors.groupingBy(Event::recurringKind))
+                .values()
+                .stream()
+                .filter(ofKind -> ofKind.stream().map(Event::machine).distinct().count() == 1)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /// The node's first rename after one of these writes. Those before its first message belong to its recovery, and do not count.
+    private static Optional<Event> findRenameAfter(
+            List<Event> writes, Lag lag, List<Event> events) {
+        if (writes.stream().noneMatch(lag::isAfterReturn)) {
+            return Optional.empty();
+        }
+        Set<Event> wanted = new HashSet<>(writes);
+        return findRename(
+                events.stream()
+                        .filter(lag::isAfterReturn)
+                        .dropWhile(event -> !event.kind().startsWith(Event.SEND + " "))
+                        .dropWhile(event -> !wanted.contains(event)));
+    }
+
+    private static Optional<Event> findRename(Stream<Event> events) {
+        return events.filter(event -> event.kind().startsWith("rename ")).findFirst();
     }
 
     /// The rare work of a node from the first unusual message on, or else from its return.

@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.fault.Target;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
@@ -18,6 +19,7 @@ import dev.ordeal.workloads.search.strategy.EventCatalog;
 import dev.ordeal.workloads.search.strategy.Weights;
 import dev.ordeal.workloads.search.strategy.Window;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,9 @@ final class CatchUpPlanner {
 
     /// After this many such tries without a transfer, the search has them a quarter as often.
     private static final int PATIENT_TRIES = 8;
+
+    /// The highest rate of operations, per time of an election.
+    private static final int MAX_WRITES_IN_ELECTION = 150;
 
     private static final int MAX_KEPT_TRANSFERS = 16;
 
@@ -94,6 +99,8 @@ final class CatchUpPlanner {
         if (wasPlannedHere) {
             double factor = sign == Sign.NONE ? 1.35 : 0.9;
             leastWrites = Math.clamp(factor * leastWrites, MIN_WRITES, MAX_WRITES);
+        } else if (sign != Sign.LOG) {
+            return; // With faults at all nodes, much else looks like a transfer.
         }
         if (sign.compareTo(strongest) > 0) {
             strongest = sign;
@@ -136,7 +143,7 @@ final class CatchUpPlanner {
         long absenceNanos =
                 Math.max(
                         rng.logBetween(2 * electionNanos, 6 * electionNanos),
-                        writes * electionNanos / 150);
+                        writes * electionNanos / MAX_WRITES_IN_ELECTION);
         long needed = absenceNanos + rng.logBetween(3 * electionNanos, 8 * electionNanos);
         long leads = needed + rng.between(3 * electionNanos, 5 * electionNanos);
         Takeover times =
@@ -158,6 +165,13 @@ final class CatchUpPlanner {
                         swarm.inPeriods(
                                 swarm.drawn(nodes, electionNanos, rng), periods, drawSettings(rng)),
                         valueBytes);
+        // Slower machines would not keep up with the writes.
+        Timing drawn = Objects.requireNonNull(load.timing());
+        Timing timing =
+                drawn.withSpeeds(
+                        Math.min(drawn.latencyNanos(), electionNanos / 40),
+                        Math.min(drawn.syncNanos(), electionNanos / (4 * MAX_WRITES_IN_ELECTION)));
+        load = load.withTiming(timing);
         long endNanos = startNanos + times.end();
         Window window =
                 new Window(
@@ -165,7 +179,7 @@ final class CatchUpPlanner {
                         startNanos,
                         endNanos,
                         electionNanos,
-                        Objects.requireNonNullElse(load.timing(), Timing.CALM),
+                        timing,
                         /* pace= */ null,
                         events,
                         rng);
@@ -176,9 +190,26 @@ final class CatchUpPlanner {
                         && Explorable.of(system).tolerates().getOrDefault(KillForGood.NAME, true);
         List<String> kinds =
                 transferEvents.isEmpty() ? CatchUpStrikes.LIKELY_EVENTS : rng.oneOf(transferEvents);
+        if (valueBytes > 0) {
+            kinds = adaptToLargeState(kinds);
+        }
         CatchUpStrikes strikes =
                 new CatchUpStrikes(window, times, earlierAbsence, kinds, mayLoseNode);
         return new Candidate(load, endNanos).continued(0, strikes.draw(), endNanos);
+    }
+
+    /// Predicts the events of a transfer with long values from those of another, which may have had a single small chunk. The kinds
+    /// of its messages depend on their sizes, so only those of pieces of a stream are kept.
+    private static List<String> adaptToLargeState(List<String> kinds) {
+        List<String> adapted = new ArrayList<>();
+        for (String kind : kinds) {
+            if (kind.startsWith("write ") && Collections.frequency(kinds, kind) == 1) {
+                adapted.addAll(Collections.nCopies(4, kind));
+            } else if (!Event.isMessage(kind) || !kind.contains("<")) {
+                adapted.add(kind);
+            }
+        }
+        return adapted.isEmpty() ? CatchUpStrikes.LIKELY_EVENTS : adapted;
     }
 
     /// Mostly the smallest values of the settings that are about compaction.

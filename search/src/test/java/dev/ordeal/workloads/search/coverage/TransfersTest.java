@@ -59,6 +59,15 @@ class TransfersTest {
     }
 
     @Test
+    void aFileThatOnlyAReturningNodeWritesIsATransferUnlessItsRecoveryWritesIt() {
+        Event reply = new Event(31, "n3", "send reply <64", "", "", "", "n1", false, null);
+        Event write = new Event(31, "n3", "write part", "");
+        Event rename = new Event(31, "n3", "rename meta", "");
+        assertThat(find(List.of(), reply, write, rename).inTraffic()).isEqualTo(1);
+        assertThat(find(List.of(), write, reply, rename).inTraffic()).isZero();
+    }
+
+    @Test
     void twoLinesAboutOneTransferCountOnce() {
         Transfers transfers =
                 find(List.of(), line(31, "receiving snapshot"), line(32, "installed snapshot"));
