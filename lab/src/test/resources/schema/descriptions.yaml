@@ -9,6 +9,7 @@ docker: {packages: [nodejs]}
 client: [client]
 claims: {register: linearizable, queue: unordered, bank: serializable, list-append: serializable}
 log: {failures: [corrupt]}
+chores: {compact: {http: POST /compact}}
 faults:
   every-step:
     at: follower

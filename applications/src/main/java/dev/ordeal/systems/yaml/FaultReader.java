@@ -10,9 +10,7 @@ import dev.ordeal.nemesis.system.FaultStep;
 import dev.ordeal.nemesis.system.FaultStep.Role;
 import dev.ordeal.nemesis.system.FaultStep.Verb;
 import dev.ordeal.nemesis.system.StepScope;
-import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.http.HttpSession;
-import dev.ordeal.systems.operations.HttpCall;
 import dev.ordeal.systems.yaml.StepText.Reader;
 import java.io.IOException;
 import java.time.Duration;
@@ -211,10 +209,7 @@ final class FaultReader {
         NodeRequest request =
                 NodeRequest.read(
                         step, typed, (key, text) -> texts.put(text, readText(step, key, text)));
-        String port = step.optionalText("port").orElse(TestedSystem.CLIENT);
-        if (!ports.contains(port)) {
-            step.problem("port", "port must be one of %s, not \"%s\"".formatted(ports, port));
-        }
+        String port = NodeRequest.readPort(step, ports);
         Map<String, String> keep = readKeep(step);
         return FaultStep.run(
                 typed,
@@ -224,15 +219,10 @@ final class FaultReader {
                         filled.put(text.getKey(), text.getValue().fill(scope, Reader.NODE));
                     }
                     HttpSession.Response response =
-                            request.send(
+                            request.sendAndRequireSuccess(
                                     scope.outside(scope.node()).address(port),
                                     text -> filled.getOrDefault(text, text),
                                     scope.timeout());
-                    if (request.ok().of(response).isEmpty()) {
-                        throw new IOException(
-                                "the answer was "
-                                        + HttpCall.quoted(response.status(), response.body()));
-                    }
                     keepValues(keep, response.body(), scope);
                     return "status " + response.status();
                 });

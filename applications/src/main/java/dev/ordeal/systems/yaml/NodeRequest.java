@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.http.HttpSession;
 import dev.ordeal.systems.http.Payload;
+import dev.ordeal.systems.operations.HttpCall;
 import dev.ordeal.systems.operations.Statuses;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,7 +19,7 @@ import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// An HTTP request that an operator sends to a node: a step of `bootstrap`, of `join` or of a fault. Its texts have placeholders.
+/// An HTTP request that an operator sends to a node: a chore, or a step of `bootstrap`, of `join` or of a fault. Its texts have placeholders.
 record NodeRequest(
         String method, String path, Map<String, String> headers, JsonNode body, Statuses ok) {
 
@@ -50,6 +52,15 @@ record NodeRequest(
                                 : ok));
     }
 
+    /// Reads the key `port` beside `http`.
+    static String readPort(Section step, List<String> ports) {
+        String port = step.optionalText("port").orElse(TestedSystem.CLIENT);
+        if (!ports.contains(port)) {
+            step.problem("port", "port must be one of %s, not \"%s\"".formatted(ports, port));
+        }
+        return port;
+    }
+
     private static Stream<String> textsIn(JsonNode json) {
         return json.isTextual()
                 ? Stream.of(json.asText())
@@ -66,6 +77,17 @@ record NodeRequest(
         try (HttpSession session = new HttpSession(to)) {
             return session.send(request(fill), System.nanoTime() + timeout.toNanos());
         }
+    }
+
+    /// Sends it once, and throws if the response is not [#ok].
+    HttpSession.Response sendAndRequireSuccess(
+            Address to, UnaryOperator<String> fill, Duration timeout) throws IOException {
+        HttpSession.Response response = send(to, fill, timeout);
+        if (ok.of(response).isEmpty()) {
+            throw new IOException(
+                    "the answer was " + HttpCall.quoted(response.status(), response.body()));
+        }
+        return response;
     }
 
     private HttpSession.Request request(UnaryOperator<String> fill) {

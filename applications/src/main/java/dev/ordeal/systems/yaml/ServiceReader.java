@@ -2,12 +2,15 @@ package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.GracefulStop;
+import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.LinkRouting;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
+import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -222,8 +225,12 @@ final class ServiceReader {
         return typed;
     }
 
-    /// A chore is asked for as a question is.
-    record Chore(String name, String service, Question request) {}
+    record Chore(String name, String service, Work work) {
+        interface Work {
+            /// Returns what the node has answered, or what the command has printed. Throws if the chore has failed.
+            String run(Placement node, Duration timeout) throws IOException;
+        }
+    }
 
     List<Chore> chores() {
         return List.copyOf(service.map("chores", this::chore).values());
@@ -250,8 +257,12 @@ final class ServiceReader {
         if (!parts[0].matches("[A-Za-z0-9_-]+")) {
             chores.problem(key, "a chore name must be a single word, not \"" + key + "\"");
         }
-        return new Chore(
-                parts[0], parts.length == 2 ? parts[1] : name, question(chores, key).orElseThrow());
+        Chore.Work work =
+                chores.isMap(key)
+                        ? ChoreRequest.read(
+                                chores.section(key).orElseThrow(), this, portNames, commands)
+                        : question(chores, key).orElseThrow()::run;
+        return new Chore(parts[0], parts.length == 2 ? parts[1] : name, work);
     }
 
     /// Each is named by its number.

@@ -349,7 +349,7 @@ class YamlSystem extends DescribedSystem
             throws IOException {
         return chore(service(node.id()).name(), name)
                 .orElseThrow(() -> new IOException(node.id() + " has no chore " + name))
-                .request()
+                .work()
                 .run(node, timeout);
     }
 

@@ -62,7 +62,10 @@ record LiveControls(TestedSystem system, NodeHost host) {
             case NO_ROUTE ->
                     Optional.of(
                             "this cluster cannot change the routes of its nodes, so use partition:one, or --cluster netns");
-            case MEMBERSHIP -> lacking(Membership.class, "have an API for it that Ordeal supports");
+            case MEMBERSHIP ->
+                    lacking(
+                            Membership.class,
+                            "have an API for it that Ordeal knows; in ordeal.yaml, describe it under members");
             case ELECTION_TIMEOUT ->
                     lacking(ElectionTimeouts.class, "let their election timeouts be set");
 

@@ -74,7 +74,14 @@ record FaultWords(Timeline.Strike strike, boolean isPast) {
             case "starve" -> "a thread of " + where + is() + "stalled" + lasting();
             case "fail" -> "a disk call of " + where + is() + "refused with an I/O error";
             case "partition" ->
-                    "the network" + is() + "partitioned" + lasting() + " (" + where + ")";
+                    "the network"
+                            + is()
+                            + "partitioned"
+                            + lasting()
+                            + " ("
+                            + where
+                            + ")"
+                            + (variant().equals("no-route") ? ", with \"no route to host\"" : "");
             case "clock" ->
                     byName()
                             + (isPast && strike.clock() != null

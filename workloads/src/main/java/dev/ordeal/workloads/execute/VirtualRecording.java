@@ -250,6 +250,12 @@ final class VirtualRecording {
     private void writeNotes(List<String> more) {
         List<String> sentences = new ArrayList<>();
         DiskNotes.kind(session.plan()).ifPresent(sentences::add);
+        int valueBytes = session.plan().rules().settings().valueBytes();
+        if (valueBytes > 0) {
+            sentences.add(
+                    "the nodes got each value padded to %1$s bytes (--value-size %1$s)"
+                            .formatted(valueBytes));
+        }
         ChangedFiles.sentence(directory.nodes()).ifPresent(sentences::add);
         sentences.addAll(new ContainerNotes(directory.nodes()).sentences());
         sentences.addAll(lateWork);

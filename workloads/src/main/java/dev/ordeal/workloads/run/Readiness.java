@@ -28,6 +28,7 @@ final class Readiness {
     private final Workload workload;
     private final RunPlan plan;
     private final Duration startTimeout;
+    private final int valueBytes;
     private final Cluster cluster;
     private final Scheduler scheduler;
     private final Polling polling;
@@ -51,6 +52,7 @@ final class Readiness {
         this.workload = spec.workload();
         this.plan = scenario.plan();
         this.startTimeout = scenario.rules().waits().startTimeout();
+        this.valueBytes = scenario.rules().settings().valueBytes();
         this.cluster = cluster;
         this.scheduler = cluster.scheduler();
         this.polling = new Polling(scheduler);
@@ -113,7 +115,11 @@ final class Readiness {
         if (answered) {
             return;
         }
-        String problem = "the cluster started but did not answer " + what;
+        String padding =
+                valueBytes == 0
+                        ? ""
+                        : " with values of %s bytes (--value-size)".formatted(valueBytes);
+        String problem = "the cluster started but did not answer " + what + padding;
         if (endedAtStart != null) {
             throw new RunException(
                     "%s: %s; %s"

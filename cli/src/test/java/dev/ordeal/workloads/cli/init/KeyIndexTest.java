@@ -41,6 +41,7 @@ final class KeyIndexTest {
                             "checks",
                             "checks-without-code.md checks-without-code.md#where-the-rows-come-from checks-without-code.md#checks-that-cannot-fail checks-without-code.md#late-work"),
                     entry("compose", "compose.md attach.md#a-compose-project-on-the-engine"),
+                    entry("chores", "explore.md#what-a-description-can-add your-faults.md#steps"),
                     entry("claims", "running.md#workloads"),
                     entry("database", "checks-without-code.md#the-database"),
                     entry("docker", "nodes.md#services"),

@@ -158,14 +158,14 @@ final class DefinedFaultsIT {
     void aReplacedNodeLeavesAndJoinsWithoutItsDataBesideAChore() throws IOException {
         describe(
                         """
-                        chores: {list: [ls, "{data}"]}
+                        chores: {list: [ls, "{data}"], note: {http: "PUT /note/{id}/1"}}
                         members:
                           list: "http://{ip}:{client}/members/all"
                           remove: [curl, -fsS, -XPUT, "http://{leader:client}/removed/{id}/1"]
                           add: [curl, -fsS, -XDELETE, "http://{leader:client}/removed/{id}"]
                           args: [--join]
                         """)
-                .ordeal(0, RUN + "replacement:n3,chore:list");
+                .ordeal(0, RUN + "replacement:n3,chore:list,chore:note");
 
         assertThat(latest("history.jsonl"))
                 .content()

@@ -4,6 +4,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
+import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.virtual.protocol.Shapes;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The transfers of a snapshot to a node that was away, in one try. A transfer shows in a line of a log, or in the traffic: the node gets
@@ -75,7 +77,7 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
                         .toList();
         List<Event> unusual = findUnusualMessages(events, lags);
         long loadNanos = Features.phaseNanos(history, RunPhase.LOAD);
-        List<Event> rareWork = findRareWork(events, loadNanos);
+        List<Event> rareWork = findRareWork(events, findEndOfStart(history, loadNanos));
         // After a fault in the first start, nothing has shown which traffic is usual.
         boolean readsTraffic =
                 lines.isEmpty()
@@ -88,7 +90,10 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
         List<String> kinds = List.of();
         for (Lag lag : lags) {
             List<Event> messages =
-                    unusual.stream().filter(it -> lag.includes(it.peer(), it.nanos())).toList();
+                    unusual.stream()
+                            .filter(it -> it.nanos() >= lag.returnNanos)
+                            .filter(it -> lag.includes(it.peer(), it.nanos()))
+                            .toList();
             List<Event> work = findWorkOfReceiver(lag, messages, rareWork);
             Optional<Event> line = findLine(lag, logs);
             Optional<Event> renameOfPart = findRenameAfter(partWrites, lag, events);
@@ -165,11 +170,22 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
         return toLaggards;
     }
 
+    /// The time of the second successful operation. The load may begin much later, when probes have already caused a snapshot.
+    private static long findEndOfStart(History history, long loadNanos) {
+        return IntStream.range(0, history.size())
+                .takeWhile(i -> history.invokedNanos(i) < loadNanos)
+                .filter(i -> history.outcome(i) == Outcome.OK)
+                .skip(1)
+                .mapToLong(history::returnedNanos)
+                .findFirst()
+                .orElse(loadNanos);
+    }
+
     /// The lines and disk calls of kinds that did not occur in the first start, with its election and its first writes.
-    private static List<Event> findRareWork(List<Event> events, long loadNanos) {
+    private static List<Event> findRareWork(List<Event> events, long startedNanos) {
         Set<String> ofStart =
                 events.stream()
-                        .filter(event -> event.nanos() < loadNanos)
+                        .filter(event -> event.nanos() < startedNanos)
                         .map(Event::recurringKind)
                         .collect(Collectors.toSet());
         return events.stream()
