@@ -31,7 +31,7 @@ public record Command(boolean succeeded, String said) {
     public static Optional<Path> find(String program, String path) {
         return Stream.of(path.split(File.pathSeparator))
                 .map(folder -> Path.of(folder, program))
-                .filter(Files::isExecutable)
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                 .findFirst();
     }
 
