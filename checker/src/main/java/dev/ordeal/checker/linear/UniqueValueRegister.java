@@ -256,9 +256,13 @@ final class UniqueValueRegister {
         if (sameValue) {
             return RegisterRules.early(part, early, late);
         }
+        String contradiction =
+                ops.kind[late] == RegisterOps.READ
+                        ? "returned an older value, which had already been replaced"
+                        : "must have come first, because the value of that operation goes back to it through compare-and-set";
         return violated(
-                "%s ended %s before %s began, but the value of the first was made from the value of the second"
-                        .formatted(words(early), span(early, late), words(late)),
+                "%s began %s after %s had ended, but %s"
+                        .formatted(words(late), span(early, late), words(early), contradiction),
                 proves(early),
                 proves(late));
     }

@@ -200,7 +200,7 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "N[..M]",
             converter = Seeds.Reader.class,
             description =
-                    "Run once for each seed: sequentially, or on all cores in simulation. Prints a table of the runs, and exits with the worst exit code. Each kind of fault must take effect in at least one run. --json prints one line per run, and one for the runs that never started.")
+                    "Run once for each seed: sequentially, or on all cores in simulation. Prints a table of the runs, and exits with the worst exit code. Each entry of --faults must have a strike that counts in at least one run. --json prints one line per run, and one for the runs that never started.")
     private @Nullable Seeds seeds;
 
     @Option(names = "--keep-going", description = "With --seeds: continue after a violation.")
