@@ -64,8 +64,10 @@ const blocks = (() => {
   }
 
   // ---------------------------------------------------------------- commands and files
+  /** The parts of a command line. A browser would break a line after the hyphens of an option, so each option is one box. */
+  const commandParts = (text) => text.split(/(--[\w-]+)/).map((part, i) => (i % 2 ? el("span", { class: "option" }, part) : part));
   function command(text) {
-    const line = el("pre", {}, text), copy = el("button", { type: "button" }, "Copy");
+    const line = el("pre", {}, commandParts(text)), copy = el("button", { type: "button" }, "Copy");
     copy.addEventListener("click", () => {
       // Where a page may not write to the clipboard, the selection remains.
       getSelection().selectAllChildren(line);
@@ -156,5 +158,5 @@ const blocks = (() => {
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", redraw);
   }
 
-  return { root, el, svg, byId, color, count, plural, clip, span, showTip, hideTip, withTip, badge, pairs, table, command, ifRawFiles, chart, legend, legendOf, sample, theme };
+  return { root, el, svg, byId, color, count, plural, clip, span, showTip, hideTip, withTip, badge, pairs, table, command, commandParts, ifRawFiles, chart, legend, legendOf, sample, theme };
 })();

@@ -226,23 +226,24 @@ const page = (() => {
     return [s.fault, s.where, s.skipped ? "skipped: " + s.skipped : "in force " + at(s.from) + " to " + at(s.to) + " (" + span(s.to - s.from) + ")",
       s.effective === true ? "took effect, as probed" : s.effective === false ? "had no effect when probed" : "its effect was not probed", ...s.evidence.slice(0, 3)];
   }
+  const LABEL_WIDTH = 190; // of "✕ evidence 10 and 15 more"
   function violations(target, x, height) {
     const marks = evidence.filter((one) => one.from !== null && one.finding.state === "violated")
-      .map((one) => ({ px: x(one.to), first: one.number, last: one.number }))
+      .map((one) => ({ px: x(one.to), first: one.number, others: 0 }))
       .filter((m) => m.px >= x.left && m.px <= x.right)
       .sort((m, n) => m.px - n.px);
     const labels = [];
     for (const m of marks) {
       target.append(svg("line", { x1: m.px, x2: m.px, y1: 13, y2: height, stroke: color("violated"), "stroke-width": 1.5, "stroke-dasharray": "5 3" }));
       const before = labels[labels.length - 1];
-      // Overlapping labels are merged.
-      if (before && m.px - before.px < 96) { before.first = Math.min(before.first, m.first); before.last = Math.max(before.last, m.last); }
+      // Overlapping labels are merged. One near the right edge extends to the left, so it needs twice the distance.
+      if (before && m.px - before.px < (m.px > x.right - LABEL_WIDTH ? 2 : 1) * LABEL_WIDTH) { before.first = Math.min(before.first, m.first); before.others++; }
       else labels.push(m);
     }
     for (const m of labels) {
-      const late = m.px > x.right - 110;
+      const late = m.px > x.right - LABEL_WIDTH;
       target.append(svg("text", { x: m.px + (late ? -4 : 4), y: 12, "font-size": 11.5, "font-weight": 700, "text-anchor": late ? "end" : "start", style: "fill:" + color("violated") },
-        "✕ evidence " + m.first + (m.last > m.first ? " to " + m.last : "")));
+        "✕ evidence " + m.first + (m.others ? " and " + m.others + " more" : "")));
     }
   }
   function axis(target, x, y, height) {

@@ -59,7 +59,7 @@
       const { commands, repeated } = campaign.tested;
       return [
         campaignLink(campaign.name),
-        commands.length ? [el("code", {}, commands[0]), commands.length > 1 ? el("span", { class: "muted" }, " and " + plural(commands.length - 1, "variant")) : null] : `a campaign of the kind “${campaign.kind}”`,
+        commands.length ? [el("code", {}, blocks.commandParts(commands[0])), commands.length > 1 ? el("span", { class: "muted" }, " and " + plural(commands.length - 1, "variant")) : null] : `a campaign of the kind “${campaign.kind}”`,
         effective(campaign).map(([fault, n]) => `${count(n)}\u00a0×\u00a0${fault}`).join(", ")
           || [...new Set(searchesOf(campaign.tested).flatMap((search) => search.faults))].join(", ") || "none counted",
         [list.verdicts((verdict) => campaign[verdict]) || "none", repeated ? el("div", { class: "muted" }, count(repeated) + " of them repeated an earlier failure") : null],
