@@ -32,6 +32,9 @@ jobs:
         run: test "$GITHUB_REF_NAME" = "v$(.ci/version)"
       - id: build
         run: |
+          sudo install -d -o "$USER" /opt/mkdocs
+          python3 -m venv /opt/mkdocs
+          /opt/mkdocs/bin/pip install 'mkdocs-material==9.7.*'
           dist/build --image "ghcr.io/${GITHUB_REPOSITORY,,}"
           echo "archive=$(ls dist/target/*.tar.gz)" >> "$GITHUB_OUTPUT"
       - uses: ./

@@ -55,6 +55,18 @@ final class LinksTest {
         }
     }
 
+    /// MkDocs checks this too, but most builds run without it.
+    @Test
+    void theNavigationOfTheSiteHasEveryPage() throws IOException {
+        String configuration = Files.readString(HOME.resolve("dist/manual/mkdocs.yml"));
+
+        assertThat(NAMED_PAGE.matcher(configuration).results().map(MatchResult::group))
+                .containsExactlyInAnyOrderElementsOf(
+                        files(HOME.resolve("docs"), ".md").stream()
+                                .map(page -> HOME.relativize(page).toString())
+                                .toList());
+    }
+
     @Test
     void pagesThatCodeNamesAreThere() throws IOException {
         List<String> missing = new ArrayList<>();

@@ -295,21 +295,33 @@ final class DocumentsIT {
     /// [#wordPressGivesTwoPostsOneAddress] runs that example.
     @Test
     @Tag("landing")
-    void theReadmeShowsTheExampleOfWordPress() throws IOException {
-        String readme = Files.readString(DOCS.resolveSibling("README.md"));
-        List<Block> shown = section(readme, "A real bug of WordPress");
+    void theComposeGuideShowsTheExampleOfWordPress() throws IOException {
+        String guide = Files.readString(DOCS.resolve("your-application.md"));
+        List<Block> shown = section(guide, "A real bug of WordPress");
         List<Block> example =
                 section(Files.readString(DOCS.resolveSibling("examples/README.md")), "WordPress");
 
         assertThat(Files.readAllLines(DOCS.resolveSibling("examples/wordpress/ordeal.yaml")))
                 .containsAll(shown.getFirst().text().lines().toList());
-        assertThat(readme)
+        assertThat(guide)
                 .contains(
                         example.getFirst()
                                 .text()
                                 .replaceAll("^cd .*\n| +#.*", "")
                                 .replace("ordeal.yaml", "examples/wordpress/ordeal.yaml"));
         assertShows(shown.getLast().text(), example.getLast().text());
+    }
+
+    @Test
+    @Tag("landing")
+    void theReadmeIsShortAndQuotesTheGuides() throws IOException {
+        String readme = Files.readString(DOCS.resolveSibling("README.md"));
+        List<Block> shown = section(readme, "Your own Raft");
+
+        assertThat(readme.lines()).hasSizeLessThanOrEqualTo(150);
+        assertThat(Files.readAllLines(DOCS.resolve("your-raft.md")))
+                .containsAll(shown.getFirst().text().lines().toList());
+        assertThat(DOCS.resolve("jepsen-in-java.md")).content().contains(shown.getLast().text());
     }
 
     /// `.ci/outside` builds and runs the example.
@@ -334,8 +346,9 @@ final class DocumentsIT {
     @Tag("landing")
     void theComposeGuideBuildsTheDescriptionOfTheTicketsExample() throws IOException {
         String example = Files.readString(DOCS.resolveSibling("examples/tickets/ordeal.yaml"));
+        String guide = Files.readString(DOCS.resolve("your-application.md"));
         List<String> lines =
-                Block.of("your-application.md").stream()
+                Block.in(guide.substring(0, guide.indexOf("## A real bug of WordPress"))).stream()
                         .filter(block -> block.language().equals("yaml") && block.file().isEmpty())
                         .flatMap(block -> block.text().lines())
                         .filter(line -> !line.matches("serial:.*| +(orders|the count is right):.*"))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.nemesis.jvm.LinuxCluster;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -18,7 +19,7 @@ final class RaftGuideIT {
     @Tag("docker")
     @Tag("nightly")
     @Timeout(1200)
-    void theStoreIsValidUntilItAnswersBeforeTheCommit(@TempDir Path folder) throws Exception {
+    void theStoreLosesAWriteUntilTheWrongLineIsDeleted(@TempDir Path folder) throws Exception {
         assumeTrue(LinuxCluster.whyNot().isEmpty(), "no virtual time here");
         List<Block> blocks = Block.of("your-raft.md");
 
@@ -30,5 +31,19 @@ final class RaftGuideIT {
                         .map(Block::text)
                         .collect(Collectors.joining());
         assertThat(folder.resolve("raft/ordeal.yaml")).content().endsWith(shown);
+    }
+
+    @Test
+    @Tag("landing")
+    void theWrongLinesAreInTheExample() throws IOException {
+        Path store =
+                Path.of(
+                        System.getProperty("ordeal.home"),
+                        "cli/src/main/resources/dev/ordeal/workloads/cli/init/raft/image/store.go");
+
+        assertThat(Block.of("your-raft.md"))
+                .filteredOn(block -> block.language().equals("go"))
+                .singleElement()
+                .satisfies(block -> assertThat(store).content().contains(block.text()));
     }
 }

@@ -124,6 +124,44 @@ public final class BrowserTab implements AutoCloseable {
                         String[].class));
     }
 
+    /// The text from the beginning of one element to the end of another.
+    public String textBetween(String first, String last) throws Exception {
+        return evaluate(
+                        """
+                        (() => {
+                          getSelection().setBaseAndExtent(document.querySelector(`%s`), 0,
+                            document.querySelector(`%2$s`), document.querySelector(`%2$s`).childNodes.length);
+                          const text = getSelection().toString();
+                          getSelection().empty();
+                          return text;
+                        })()\
+                        """
+                                .formatted(first, last))
+                .asText();
+    }
+
+    /// A screenshot has no scrollbars, so with them it would change the layout.
+    public void hideScrollbars() throws Exception {
+        call("Emulation.setScrollbarsHidden", Map.of("hidden", true));
+    }
+
+    /// A PNG of the page's whole width, from the top of one element to the bottom of another.
+    public byte[] screenshot(String first, String last) throws Exception {
+        JsonNode clip =
+                evaluate(
+                        """
+                        (() => {
+                          const top = Math.max(0, scrollY + document.querySelector(`%s`).getBoundingClientRect().top - 6);
+                          const bottom = scrollY + document.querySelector(`%s`).getBoundingClientRect().bottom + 6;
+                          return {x: 0, y: top, width: document.documentElement.clientWidth, height: bottom - top, scale: 1};
+                        })()\
+                        """
+                                .formatted(first, last));
+        return call("Page.captureScreenshot", Map.of("clip", clip, "captureBeyondViewport", true))
+                .path("data")
+                .binaryValue();
+    }
+
     public void click(String selector) throws Exception {
         drag(selector, 6, 6, 6);
     }

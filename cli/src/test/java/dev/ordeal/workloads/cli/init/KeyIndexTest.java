@@ -48,6 +48,7 @@ final class KeyIndexTest {
                     entry("failover", "valid.md#systems-without-a-failover"),
                     entry("faults", "your-faults.md your-faults.md#steps"),
                     entry("http", "http-apis.md#common-settings"),
+                    entry("invariants", "log-patterns.md"),
                     entry("bootstrap", "nodes.md#bootstrap-and-join"),
                     entry("join", "nodes.md#bootstrap-and-join"),
                     entry("leader", "nodes.md#leaders-and-members"),
