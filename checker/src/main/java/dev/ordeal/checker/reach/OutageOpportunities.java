@@ -74,8 +74,13 @@ record OutageOpportunities(KeyCalls key, long freshReadsFromNanos, boolean await
     /// Whether a read that began after this time shows whether the change has survived. No other operation may have overwritten the
     /// change, or be able to explain its absence.
     private boolean isReadBack(int change, Outage outage, long afterNanos) {
-        long earliestNanos =
-                Math.max(freshReadsFromNanos, Math.max(afterNanos, key.call(change).toNanos()));
+        // A node that acknowledges on its own would have done so long before the client gave up.
+        Call sent = key.call(change);
+        long answeredNanos =
+                key.isOk(change)
+                        ? sent.toNanos()
+                        : Math.min(sent.toNanos(), sent.fromNanos() + ANSWER_NANOS);
+        long earliestNanos = Math.max(freshReadsFromNanos, Math.max(afterNanos, answeredNanos));
         for (int place = change + 1; place < key.size(); place++) {
             Call call = key.call(place);
             boolean isAtIsolatedNode =
@@ -90,7 +95,10 @@ record OutageOpportunities(KeyCalls key, long freshReadsFromNanos, boolean await
                 return false;
             }
         }
-        return awaitsFinalReads && !mayEarlierOperationHide(change);
+        // The load may still overwrite the change, so the final reads are only trusted if no
+        // earlier read can show it.
+        boolean needsFinalRead = freshReadsFromNanos != Long.MIN_VALUE || !key.mayOverwrite(change);
+        return awaitsFinalReads && needsFinalRead && !mayEarlierOperationHide(change);
     }
 
     private boolean isAmbiguous(int place) {

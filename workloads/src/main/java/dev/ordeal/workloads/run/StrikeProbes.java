@@ -69,6 +69,9 @@ final class StrikeProbes implements StrikeProber {
     /// Whether nobody takes over from the leader, so that only followers are worth isolating for long.
     private boolean hasFixedLeader;
 
+    /// The nodes during whose isolation nobody took over. If the system does not tell its leader, one of them is the fixed leader.
+    private List<NodeId> possibleLeaders = List.of();
+
     /// Whether the cluster has stopped serving when just one follower was isolated.
     private boolean needsEveryNode;
 
@@ -152,7 +155,7 @@ final class StrikeProbes implements StrikeProber {
             return drawn;
         }
         String kind = strike.fault().kind();
-        NodeId likelyLeader = leader.filter(named -> knowsLeader).orElse(calls.nodes().getFirst());
+        NodeId likelyLeader = guessLeaders(leader).getFirst();
         boolean canHitLeader =
                 disruptions.aimAt(likelyLeader, strike.fault(), leader, 0).isPresent();
         boolean hitsLeader =
@@ -164,13 +167,23 @@ final class StrikeProbes implements StrikeProber {
             kindsAtLeader.remove(kind);
         }
         boolean hasRoles = knowsLeader || hasFixedLeader;
+        List<NodeId> leaders = guessLeaders(leader);
         NodeId victim =
                 calls.nodes().stream()
-                        .filter(node -> !hasRoles || node.equals(likelyLeader) == hitsLeader)
+                        .filter(node -> !hasRoles || leaders.contains(node) == hitsLeader)
                         .min(Comparator.comparing(node -> heldIsolations.getOrDefault(node, 0)))
                         .orElse(likelyLeader);
         heldIsolations.merge(victim, 1, Integer::sum);
         return disruptions.aimAt(victim, strike.fault(), leader, strike.choice()).orElse(drawn);
+    }
+
+    /// Returns the leader that the system names, else the nodes that nobody has replaced, else the one that has last acknowledged a
+    /// change. The last guess is the weakest, because followers may forward changes.
+    private List<NodeId> guessLeaders(Optional<NodeId> named) {
+        if (knowsLeader && named.isPresent()) {
+            return List.of(named.get());
+        }
+        return possibleLeaders.isEmpty() ? List.of(calls.nodes().getFirst()) : possibleLeaders;
     }
 
     @Override
@@ -302,6 +315,7 @@ final class StrikeProbes implements StrikeProber {
         private final CompletableFuture<Void> lifted = new CompletableFuture<>();
         private final long plannedNanos;
         private @Nullable IsolationProbe probe;
+        private List<NodeId> victims = List.of();
         private boolean hitsLeader;
         private long inForceNanos;
 
@@ -319,23 +333,23 @@ final class StrikeProbes implements StrikeProber {
         public void beginDuringStrike() {
             inForceNanos = load.nanos();
             List<NodeId> nodes = calls.nodes();
-            List<NodeId> victims =
+            victims =
                     nodes.stream()
                             .filter(node -> disruption.victims().contains(node.name()))
                             .toList();
             if (keys == null || victims.isEmpty()) {
                 return;
             }
-            NodeId likelyLeader =
-                    recorder.lastStruckLeader()
-                            .filter(named -> knowsLeader)
-                            .orElse(nodes.getFirst());
-            hitsLeader = victims.contains(likelyLeader);
+            Optional<NodeId> isolatedLeader =
+                    guessLeaders(recorder.lastStruckLeader()).stream()
+                            .filter(victims::contains)
+                            .findFirst();
+            hitsLeader = isolatedLeader.isPresent();
             probe =
                     new IsolationProbe(
                             calls,
                             keys,
-                            hitsLeader ? likelyLeader : victims.getFirst(),
+                            isolatedLeader.orElse(victims.getFirst()),
                             nodes.stream().filter(node -> !victims.contains(node)).toList(),
                             disruption.kind() == Disruption.Kind.PAUSE,
                             spec.timeout().toNanos(),
@@ -403,8 +417,9 @@ final class StrikeProbes implements StrikeProber {
                             return awaitsLateRound() ? running.lateRound : running.firstRound;
                         }
                         if (!elects) {
-                            needsEveryNode = hasFixedLeader || (knowsLeader && !hitsLeader);
+                            needsEveryNode = knowsLeader ? !hitsLeader : !possibleLeaders.isEmpty();
                             hasFixedLeader = true;
+                            possibleLeaders = victims;
                         }
                         return completedFuture(null);
                     });

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.init;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.workloads.cli.Main;
 import java.io.File;
 import java.io.IOException;
@@ -71,6 +72,28 @@ final class ExamplesIT {
                 .containsPattern("VIOLATED: (cut-off node: .+; )?[a-z ]+ (of|to) k");
         mend(yaml);
         assertThat(run(yaml, flags)).as("%s%s", out, err).isZero();
+    }
+
+    /// Its followers forward writes, so the last writer is not its primary, and their clients time out only after a strike has ended.
+    @Execution(ExecutionMode.CONCURRENT)
+    @Test
+    void theFixedExampleGetsItsOpportunitiesAndWaitsForAFailoverOnlyOnce() throws IOException {
+        needs("python3");
+        assumeTrue(LinuxCluster.whyNot().isEmpty(), "no virtual time here");
+        assertThat(ordeal("init", "--example", folder.toString())).isZero();
+        Path yaml = folder.resolve("ordeal.yaml");
+        mend(yaml);
+
+        assertThat(
+                        run(
+                                yaml,
+                                "--cluster virtual --time 3s --rate 40 --seed 1 --faults partition,kill"
+                                        .split(" ", -1)))
+                .as("%s%s", out, err)
+                .isZero();
+        assertThat(out.toString())
+                .contains("✓ an isolated follower acknowledges a write")
+                .containsPattern("Operations: [\\d,]+ in [3-5]\\d\\.\\d s");
     }
 
     /// Starts the servers of the example without their bug.
