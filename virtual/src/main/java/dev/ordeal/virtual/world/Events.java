@@ -15,6 +15,7 @@ public final class Events {
 
     public final ProgramTimers timers = new ProgramTimers();
     public final SyscallCounter syscalls = new SyscallCounter();
+    public final ThreadProfile threads = new ThreadProfile();
 
     private final Scheduler scheduler;
     private final List<Event> recorded = new ArrayList<>();

@@ -25,6 +25,7 @@ public final class World {
     public final Network net;
     public final Events events;
     private long usualSyncNanos = SYNC_NANOS;
+    private long idleSlackNanos;
 
     public World(long seed) {
         this(seed, DEFAULT_DATE);
@@ -62,6 +63,15 @@ public final class World {
     /// Sets how long a sync takes on average.
     public void setSyncNanos(long nanos) {
         usualSyncNanos = nanos;
+    }
+
+    /// By how much the short waits of idle threads may time out late; 0 if all timers are exact.
+    public long idleSlackNanos() {
+        return idleSlackNanos;
+    }
+
+    public void setIdleSlackNanos(long nanos) {
+        idleSlackNanos = nanos;
     }
 
     /// From now on the scheduler, the links, the disks and new processes draw other numbers.

@@ -14,6 +14,7 @@ import dev.ordeal.virtual.kernel.patch.Preparation;
 import dev.ordeal.virtual.kernel.patch.Tracee;
 import dev.ordeal.virtual.world.ProgramTimers;
 import dev.ordeal.virtual.world.Strand;
+import dev.ordeal.virtual.world.ThreadProfile;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,7 @@ public final class LinuxThread extends Strand {
 
     private byte @Nullable [] copiedIn;
     final PollingLoop pollingLoop = new PollingLoop();
+    final IdleWaits idleWaits;
 
     private long callsMade;
     private long callsAnswered;
@@ -117,6 +119,7 @@ public final class LinuxThread extends Strand {
         this.process = process;
         this.hostTid = hostTid;
         ordinal = process.threadsBegun++;
+        idleWaits = new IdleWaits(this);
         process.program.addThread(this);
     }
 
@@ -125,11 +128,41 @@ public final class LinuxThread extends Strand {
         queued = false;
         if (!over) {
             countedUntil = process.program.nanos();
-            process.program.timeSlice().take(this);
+            if (profile().selectTurn()) {
+                takeMeasuredTurn();
+            } else {
+                process.program.timeSlice().take(this);
+            }
             countWork();
             process.virtualTimer.expireIfDue();
             process.profilingTimer.expireIfDue();
         }
+    }
+
+    ThreadProfile profile() {
+        return process.program.events().threads;
+    }
+
+    private void takeMeasuredTurn() {
+        long beforeNanos = workedNanos();
+        process.program.timeSlice().take(this);
+        // A process that has ended has no clock.
+        long nanos = over ? 0 : Math.max(0, workedNanos() - beforeNanos);
+        if (idleWaits.wasIdle()) {
+            profile().addSample(new ThreadProfile.Samples(0, nanos, 0));
+        } else if (process.program.isStarting()) {
+            profile().addSample(new ThreadProfile.Samples(nanos, 0, 0));
+        } else {
+            profile().addSample(new ThreadProfile.Samples(0, 0, nanos));
+        }
+    }
+
+    /// Its name for the user, which the same thread has on other machines too.
+    ///
+    /// @param hasOwnName false if it still has the name of its program
+    String describe(boolean hasOwnName) {
+        String name = Linux.text("/proc/" + process.hostPid + "/task/" + hostTid + "/comm").strip();
+        return hasOwnName ? '"' + name + '"' : "thread " + (ordinal + 1) + " of " + name;
     }
 
     @Override
@@ -357,6 +390,8 @@ public final class LinuxThread extends Strand {
         if (!waited) {
             waited = true;
             process.sysmon.onBlocked(this);
+            long nowNanos = process.program.nanos();
+            long lateNanos = waitsForDisk ? 0 : idleWaits.beginWait(deadline - nowNanos);
             if (deadline != NEVER) {
                 long mine = callsMade;
                 ProgramTimers.Counter timer =
@@ -364,7 +399,7 @@ public final class LinuxThread extends Strand {
                                 ? new ProgramTimers.Counter()
                                 : timers.await(process.program, deadline);
                 process.program.after(
-                        deadline - process.program.nanos(),
+                        deadline - nowNanos + lateNanos,
                         () -> {
                             if (callsMade == mine && !over) {
                                 timedOut = true;

@@ -87,6 +87,7 @@ public abstract class Program extends Node {
     private final Processes processes = new Processes(this);
     private final ProcessLifecycle lifecycle;
     private final TimeSlice timeSlice;
+    private final long startedNanos;
     private boolean over;
 
     /// Starts the launcher, and waits for its first call.
@@ -100,6 +101,7 @@ public abstract class Program extends Node {
         super(world.net.host(name), world.newRandom());
         this.world = world;
         this.stderr = stderr;
+        startedNanos = world.nanos();
         container = launch.container;
         output =
                 new Console(
@@ -233,6 +235,15 @@ public abstract class Program extends Node {
 
     public long syncNanos() {
         return world.syncNanos();
+    }
+
+    long idleSlackNanos() {
+        return world.idleSlackNanos();
+    }
+
+    /// Whether it is in its first virtual second, in which a program loads its code and its data.
+    boolean isStarting() {
+        return nanos() - startedNanos < 1_000_000_000L;
     }
 
     public void advanceClock(long nanos) {

@@ -79,6 +79,7 @@ public final class TimeSlice {
                 return;
             }
             program.traceCall(thread.call.number, answer.raw());
+            thread.idleWaits.noteAnswer(answer);
             long pauseNanos = thread.pollingLoop.pauseAfter(thread.call, answer);
             Batch batch = thread.process.batch;
             if (batch != null
@@ -93,6 +94,7 @@ public final class TimeSlice {
             turn -= batch == null ? 0 : batch.close();
             if (batch != null && batch.hasMovedData) {
                 thread.pollingLoop.end();
+                thread.idleWaits.noteWork();
             }
             program.sharedClock.catchUp();
             if (!hasCalled) {
