@@ -185,6 +185,9 @@ public interface Cluster extends AutoCloseable {
     /// on, so plans that were stored without it must run without it.
     default void sleepWhenIdle() {}
 
+    /// Changes the [slack of idle threads][Timing.IdleSlack]; 0 makes all timers exact.
+    default void setIdleSlack(long nanos) {}
+
     default boolean sleepsWhenIdle() {
         return false;
     }

@@ -550,6 +550,9 @@ public final class LiveCluster implements Cluster {
                 .ifPresent(supervisor -> {
                     isExact = true;
                     lives.pauseStarts();
+                    Optional.ofNullable(timing.idleSlack())
+                            .filter(slack -> slack.during() != Timing.IdleSlack.Period.SLOW_HEALING)
+                            .ifPresent(slack -> supervisor.setIdleSlack(slack.nanos()));
                     supervisor.apply(
                             timing.startsFast() ? timing.withCalmSpeeds() : timing, nodes());
                 });
@@ -589,6 +592,11 @@ public final class LiveCluster implements Cluster {
     @Override
     public void beginRound(Timing.Round round) {
         use(Timing.CALM.withSpeedsOf(round));
+    }
+
+    @Override
+    public void setIdleSlack(long nanos) {
+        host.supervisor().ifPresent(supervisor -> supervisor.setIdleSlack(nanos));
     }
 
     @Override

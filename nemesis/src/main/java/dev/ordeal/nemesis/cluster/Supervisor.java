@@ -15,6 +15,9 @@ public interface Supervisor {
     /// Stops counting system calls as those of the first start.
     void endStart();
 
+    /// Lets the short waits of idle threads time out late by up to this time; 0 makes all timers exact.
+    void setIdleSlack(long nanos);
+
     /// Stops counting them as those of the load.
     void endLoad();
 

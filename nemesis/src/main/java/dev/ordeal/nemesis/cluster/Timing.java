@@ -1,9 +1,12 @@
 package dev.ordeal.nemesis.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The speed of simulated Linux machines. A plan that has one is carried out exactly: each strike comes at its time and lasts as long as
 /// planned, because none waits for a probe, for a node that recovers, or for a bad moment.
@@ -17,6 +20,9 @@ import java.util.stream.Stream;
 /// @param loadTimeoutNanos how long clients wait for an operation of the load, so that they can outwait a fault; 0: the usual timeout
 /// @param backsOff whether test commands leave a node alone for a while after one could not tell its outcome there
 /// @param laterRounds the rounds of faults after the first, by time
+/// @param idleSlack null: all timers are exact
+/// @param endsFaultsAtFailover whether the strikes come one after the other, each is lifted soon after the other nodes have answered,
+///     and the load ends after the last
 public record Timing(
         long latencyNanos,
         long syncNanos,
@@ -26,7 +32,10 @@ public record Timing(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean sleepsWhenIdle,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) long loadTimeoutNanos,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean backsOff,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Round> laterRounds) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Round> laterRounds,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
+                @Nullable IdleSlack idleSlack,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean endsFaultsAtFailover) {
     public static final Timing CALM = new Timing(300_000, 1_000_000, false, List.of());
 
     private static final long MOST_NANOS = 10_000_000_000L;
@@ -39,6 +48,31 @@ public record Timing(
     public record Round(long atNanos, long latencyNanos, long syncNanos) {
         public Round {
             requireSpeeds(latencyNanos, syncNanos);
+        }
+    }
+
+    /// Lets the short waits of threads that keep finding nothing to do time out late, which makes idle time cheap.
+    ///
+    /// @param nanos by how much at most
+    public record IdleSlack(long nanos, Period during) {
+        /// The part of a run that has the slack. Outside of it all timers are exact.
+        public enum Period {
+            WHOLE_RUN,
+            START_AND_LOAD,
+            /// Only the rest of a healing that takes longer than [#SLOW_HEALING_NANOS].
+            SLOW_HEALING
+        }
+
+        public static final long SLOW_HEALING_NANOS = 10_000_000_000L;
+
+        /// A busy machine can keep a thread waiting for this long.
+        public static final long MAX_NANOS = 100_000_000L;
+
+        public IdleSlack {
+            if (nanos < 1 || nanos > MAX_NANOS) {
+                throw new IllegalArgumentException(
+                        "idleSlack.nanos must be 1 to %s, not %s".formatted(MAX_NANOS, nanos));
+            }
         }
     }
 
@@ -71,7 +105,18 @@ public record Timing(
     }
 
     public Timing(long latencyNanos, long syncNanos, boolean cutsReset, List<Branch> branches) {
-        this(latencyNanos, syncNanos, cutsReset, branches, false, false, 0, false, List.of());
+        this(
+                latencyNanos,
+                syncNanos,
+                cutsReset,
+                branches,
+                false,
+                false,
+                0,
+                false,
+                List.of(),
+                null,
+                false);
     }
 
     /// The same speeds, with a fast start, cheap idle time, and test commands that back off.
@@ -85,7 +130,9 @@ public record Timing(
                 true,
                 timeoutNanos,
                 true,
-                laterRounds);
+                laterRounds,
+                idleSlack,
+                endsFaultsAtFailover);
     }
 
     /// The same, but a link that heals delivers what it has held.
@@ -99,7 +146,9 @@ public record Timing(
                 sleepsWhenIdle,
                 loadTimeoutNanos,
                 backsOff,
-                laterRounds);
+                laterRounds,
+                idleSlack,
+                endsFaultsAtFailover);
     }
 
     public Timing withCalmSpeeds() {
@@ -120,7 +169,24 @@ public record Timing(
                 sleepsWhenIdle,
                 loadTimeoutNanos,
                 backsOff,
-                laterRounds);
+                laterRounds,
+                idleSlack,
+                endsFaultsAtFailover);
+    }
+
+    public Timing sleepingWhenIdle() {
+        return new Timing(
+                latencyNanos,
+                syncNanos,
+                cutsReset,
+                branches,
+                startsFast,
+                true,
+                loadTimeoutNanos,
+                backsOff,
+                laterRounds,
+                idleSlack,
+                endsFaultsAtFailover);
     }
 
     public Timing withLaterRounds(List<Round> rounds) {
@@ -133,7 +199,46 @@ public record Timing(
                 sleepsWhenIdle,
                 loadTimeoutNanos,
                 backsOff,
-                rounds);
+                rounds,
+                idleSlack,
+                endsFaultsAtFailover);
+    }
+
+    public Timing withIdleSlack(@Nullable IdleSlack slack) {
+        return new Timing(
+                latencyNanos,
+                syncNanos,
+                cutsReset,
+                branches,
+                startsFast,
+                sleepsWhenIdle,
+                loadTimeoutNanos,
+                backsOff,
+                laterRounds,
+                slack,
+                endsFaultsAtFailover);
+    }
+
+    /// The same until the load ends, and with exact timers from then on.
+    public Timing withExactHealing() {
+        return idleSlack == null || idleSlack.during == IdleSlack.Period.SLOW_HEALING
+                ? withIdleSlack(null)
+                : withIdleSlack(new IdleSlack(idleSlack.nanos, IdleSlack.Period.START_AND_LOAD));
+    }
+
+    public Timing endingFaultsAtFailover() {
+        return new Timing(
+                latencyNanos,
+                syncNanos,
+                cutsReset,
+                branches,
+                startsFast,
+                sleepsWhenIdle,
+                loadTimeoutNanos,
+                backsOff,
+                laterRounds,
+                idleSlack,
+                true);
     }
 
     public Timing branched(long atNanos, long seed) {
@@ -146,6 +251,8 @@ public record Timing(
                 sleepsWhenIdle,
                 loadTimeoutNanos,
                 backsOff,
-                laterRounds);
+                laterRounds,
+                idleSlack,
+                endsFaultsAtFailover);
     }
 }

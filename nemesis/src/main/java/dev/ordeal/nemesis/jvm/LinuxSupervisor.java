@@ -56,6 +56,11 @@ final class LinuxSupervisor implements Supervisor {
     }
 
     @Override
+    public void setIdleSlack(long nanos) {
+        VirtualHost.simulation().world.setIdleSlackNanos(nanos);
+    }
+
+    @Override
     public void endStart() {
         VirtualHost.simulation().world.events.syscalls.endStart();
     }

@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.virtual.world.Event;
 import dev.ordeal.virtual.world.ProgramTimers;
 import dev.ordeal.virtual.world.SyscallCounter;
+import dev.ordeal.virtual.world.ThreadProfile;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.sim.Coverage;
 import java.util.List;
@@ -46,6 +47,7 @@ public record Outcome(
             List<Event> events,
             List<ProgramTimers.Count> timers,
             SyscallCounter.Counts syscalls,
+            ThreadProfile.Result threads,
             Map<String, Boolean> expected,
             List<String> usedFiles,
             List<String> notes,
@@ -56,6 +58,7 @@ public record Outcome(
                         List.of(),
                         List.of(),
                         SyscallCounter.Counts.NONE,
+                        ThreadProfile.Result.NONE,
                         Map.of(),
                         List.of(),
                         List.of(),

@@ -52,7 +52,9 @@ final class SimulatedJvm implements AutoCloseable {
                     "-XX:InlineSmallCode=1000");
 
     private static final long PLAIN_NANOS = 45_000_000_000L;
-    private static final int FEWEST_RUNS_TO_OPTIMIZE = 20;
+
+    /// Fewer runs are long ones, and need twice that time to show that a search goes on.
+    private static final int MANY_RUNS = 20;
 
     /// With which a JVM ends that has no memory left.
     private static final int OUT_OF_MEMORY = 3;
@@ -139,10 +141,8 @@ final class SimulatedJvm implements AutoCloseable {
     }
 
     private boolean wouldGainByOptimizing() {
-        return !optimizes
-                && loadings == 0
-                && runs >= FEWEST_RUNS_TO_OPTIMIZE
-                && System.nanoTime() - startedNanos > PLAIN_NANOS;
+        long plainNanos = runs >= MANY_RUNS ? PLAIN_NANOS : 2 * PLAIN_NANOS;
+        return !optimizes && loadings == 0 && System.nanoTime() - startedNanos > plainNanos;
     }
 
     private SimulatedJvm optimizingSuccessor() {

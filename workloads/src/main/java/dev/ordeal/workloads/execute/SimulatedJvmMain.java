@@ -120,6 +120,8 @@ final class SimulatedJvmMain {
                 LateMessageFile.write(
                         simulation.world.net.messageFaults.drawnDelays(), InsideRun.FOLDER);
                 SyscallFile.write(simulation.world.events.syscalls.counts(), InsideRun.FOLDER);
+                ThreadProfileFile.write(
+                        simulation.world.events.threads.toResult(), InsideRun.FOLDER);
             }
             answers.printf(
                     Locale.ROOT,

@@ -172,6 +172,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                                 EventFile.read(directory.path().resolve(EventFile.NAME)),
                                 TimerFile.read(directory.path()),
                                 earlierCalls.plus(SyscallFile.read(directory.path())),
+                                ThreadProfileFile.read(directory.path()),
                                 directory.expected(),
                                 RunInputs.takeUsedFiles(directory),
                                 EncryptedLinks.notes(directory),

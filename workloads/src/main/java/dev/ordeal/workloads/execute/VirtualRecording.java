@@ -164,6 +164,7 @@ final class VirtualRecording {
                             EventFile.read(files.resolve(EventFile.NAME)),
                             TimerFile.read(files),
                             SyscallFile.read(files),
+                            ThreadProfileFile.read(files),
                             Map.of(),
                             List.of(),
                             List.of(),

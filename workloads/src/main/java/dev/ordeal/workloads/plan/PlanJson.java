@@ -498,6 +498,8 @@ public final class PlanJson {
             timing.putIfAbsent("loadTimeoutNanos", timing.numberNode(0));
             timing.putIfAbsent("backsOff", timing.booleanNode(false));
             timing.putIfAbsent("laterRounds", timing.arrayNode());
+            timing.putIfAbsent("idleSlack", timing.nullNode());
+            timing.putIfAbsent("endsFaultsAtFailover", timing.booleanNode(false));
         }
         plan.putIfAbsent("requestedFaults", JSON.createArrayNode());
         plan.putIfAbsent("demands", JSON.createArrayNode());

@@ -175,6 +175,10 @@ public record Scenario(
         return CheckRole.of(check, spec.userChecks());
     }
 
+    public boolean endsFaultsAtFailover() {
+        return timing != null && timing.endsFaultsAtFailover();
+    }
+
     /// The rounds of faults after the first that begin before the load ends.
     public List<Timing.Round> laterRounds() {
         return timing == null

@@ -38,6 +38,8 @@ final class Healing {
     /// The number of final reads of each key, if not every node must be read.
     private static final int FINAL_READS = 3;
 
+    private static final long SLOW_AGREEMENT_NANOS = 3 * SECOND;
+
     private final Scenario scenario;
     private final RunSpec spec;
     private final Workload workload;
@@ -259,11 +261,20 @@ final class Healing {
                         return completedFuture(null);
                     }
                     if (scheduler.nanos() < untilNanos) {
-                        return polling.pause().thenCompose(later -> awaitAgreement(untilNanos));
+                        return pauseBeforeAskingAgain(untilNanos)
+                                .thenCompose(later -> awaitAgreement(untilNanos));
                     }
                     recordNonVoters(nonVoters);
                     return completedFuture(null);
                 });
+    }
+
+    /// A search pays for each question, so it asks seldom once the nodes have disagreed for some time.
+    private CompletableFuture<Void> pauseBeforeAskingAgain(long untilNanos) {
+        long waitedNanos = healingNanos - (untilNanos - scheduler.nanos());
+        return cluster.isExact() && waitedNanos > SLOW_AGREEMENT_NANOS
+                ? new LoadTime(scheduler, new CompletableFuture<>()).waitFor(2 * SECOND)
+                : polling.pause();
     }
 
     private static List<Object> appliedState(NodeStatus node) {

@@ -64,8 +64,11 @@ final class LeaderWatch {
         if (!stopped && (cluster.tellsLeaders() || !cluster.sleepsWhenIdle())) {
             NodeStatus.newestLeader(leaders).ifPresentOrElse(this::seen, this::nobody);
             // A search pays for each question, and its strikes ask for themselves.
+            int factor = cluster.sleepsWhenIdle() ? 20 : 4;
             long interval =
-                    cluster.isExact() && last.isPresent() ? 4 * INTERVAL_NANOS : INTERVAL_NANOS;
+                    cluster.isExact() && last.isPresent()
+                            ? factor * INTERVAL_NANOS
+                            : INTERVAL_NANOS;
             var unused = cluster.scheduler().after(interval, this::poll);
         }
     }

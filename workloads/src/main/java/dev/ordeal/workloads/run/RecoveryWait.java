@@ -149,6 +149,11 @@ final class RecoveryWait {
                                 : awaitOverdue(before, load, began));
     }
 
+    /// Completes at the next answer, or when this time is over.
+    CompletableFuture<Void> awaitNextAnswer(LoadTime time) {
+        return answerAfter(answers.getAsLong(), time, Long.MAX_VALUE).thenAccept(answered -> {});
+    }
+
     private CompletableFuture<Void> awaitOverdue(
             long answersBefore, LoadTime load, long beganNanos) {
         isSilent = true;

@@ -81,6 +81,25 @@ final class Rounds {
         return lifted;
     }
 
+    /// As [#run], but each strike is a round of its own, which [ends at the failover][FailoverStrikes].
+    CompletableFuture<Void> runUntilFailovers(RecoveryWait answers) {
+        return new FailoverStrikes(
+                        load,
+                        answers,
+                        (strike, over) -> {
+                            begun.add(
+                                    new Strikes(
+                                            cluster,
+                                            recorder,
+                                            List.of(strike),
+                                            kind,
+                                            over,
+                                            prober));
+                            return current();
+                        })
+                .run(planned);
+    }
+
     private CompletableFuture<Void> begin(int round, RecoveryWait answers) {
         List<Strike> remaining = new ArrayList<>();
         for (Strike strike : strikesOf(round)) {

@@ -117,10 +117,20 @@ final class Timetable {
     CompletableFuture<Void> run(Runnable onEnd) {
         traffic.sendPlanned(startedNanos, stop.loadOver());
         CompletableFuture<Void> ended = stop.loadOver().thenRun(onEnd);
-        faultsLifted =
-                rounds.run(traffic.recoveryWait(), this::awaitRecovery)
-                        .exceptionally(stop::cutShortBecauseOf);
+        CompletableFuture<Void> lifted =
+                endsFaultsAtFailover()
+                        ? rounds.runUntilFailovers(traffic.recoveryWait())
+                                .thenRun(() -> finish(LoadEnded.ON_TIME))
+                        : rounds.run(traffic.recoveryWait(), this::awaitRecovery);
+        faultsLifted = lifted.exceptionally(stop::cutShortBecauseOf);
         return CompletableFuture.allOf(ended, faultsLifted);
+    }
+
+    /// A plan that has lost its strikes in shrinking keeps its load.
+    private boolean endsFaultsAtFailover() {
+        return cluster.isExact()
+                && scenario.endsFaultsAtFailover()
+                && !scenario.strikes().isEmpty();
     }
 
     /// Waits between two rounds of faults. If the cluster does not recover, the load ends, and the healing shows whether it ever would.
@@ -184,6 +194,22 @@ final class Timetable {
         recorder.enter(RunPhase.HEAL);
         cluster.calm();
         clients.waitAsUsual();
+        Optional.ofNullable(scenario.timing())
+                .map(Timing::idleSlack)
+                .ifPresent(this::adjustForHealing);
+    }
+
+    private void adjustForHealing(Timing.IdleSlack slack) {
+        switch (slack.during()) {
+            case WHOLE_RUN -> {}
+            case START_AND_LOAD -> cluster.setIdleSlack(0);
+            case SLOW_HEALING -> {
+                var unused =
+                        scheduler.after(
+                                Timing.IdleSlack.SLOW_HEALING_NANOS,
+                                () -> cluster.setIdleSlack(slack.nanos()));
+            }
+        }
     }
 
     private CpuWait readCpuWait() {
