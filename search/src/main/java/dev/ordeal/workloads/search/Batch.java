@@ -10,6 +10,7 @@ import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /// Successive tries of a [Search] that one worker runs.
 ///
@@ -46,15 +47,16 @@ record Batch<R>(PlanSource plans, Search.Task<R> task, long from, long to)
 
     @Override
     public Results<R> carryOut() {
-        return run(new Cancellation());
+        return run(new Cancellation(), (index, result) -> {});
     }
 
-    Results<R> run(Cancellation cancellation) {
+    Results<R> run(Cancellation cancellation, BiConsumer<Long, R> preview) {
         long beganNanos = System.nanoTime();
         List<R> results = new ArrayList<>();
         for (long index = from; index < to; index++) {
             Scenario plan = plans.plan(index);
             results.add(task.run(plan, Executor.of(plan, cancellation)));
+            preview.accept(index, results.getLast());
         }
         return new Results<>(results, System.nanoTime() - beganNanos);
     }

@@ -33,6 +33,10 @@ public final class Search {
         /// Returns whether the search goes on.
         boolean accept(R result) throws InterruptedException;
 
+        /// Sees a result on the worker's thread as soon as its try is over, while earlier tries may still be running. It does not see
+        /// those of other machines.
+        default void preview(long index, R result) {}
+
         /// Receives a try that was already running when [#accept] ended the search.
         default void acceptLate(R result) {}
     }
@@ -117,7 +121,7 @@ public final class Search {
                                 Spliterators.spliteratorUnknownSize(batches, Spliterator.ORDERED),
                                 false)
                         .takeWhile(batch -> batch.from() == firstIndex || !endsBefore(batch.from()))
-                        .map(batch -> new Guarded<>(batch, this))
+                        .map(batch -> new Guarded<>(batch, this, listener))
                         .iterator();
         workers.run(
                 units,
@@ -159,12 +163,12 @@ public final class Search {
     }
 
     /// A queued batch that is skipped if the search has ended meanwhile. Other machines get the batch alone.
-    private record Guarded<R>(Batch<R> batch, Search search)
+    private record Guarded<R>(Batch<R> batch, Search search, Listener<R> listener)
             implements Campaign.Unit<Batch.Results<R>> {
         @Override
         public Batch.Results<R> carryOut() {
             return search.mayStart(batch.from())
-                    ? batch.run(search.cancellation)
+                    ? batch.run(search.cancellation, listener::preview)
                     : new Batch.Results<>(List.of(), 0);
         }
 

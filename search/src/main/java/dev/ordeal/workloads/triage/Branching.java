@@ -1,7 +1,5 @@
 package dev.ordeal.workloads.triage;
 
-import static dev.ordeal.checker.history.Outcome.OK;
-
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
@@ -39,23 +37,7 @@ record Branching(Shrunk shrunk, Cancellation deadline) {
 
     /// When the violation of a run was evident.
     static long evidenceNanos(Shrunk violated) {
-        History history = violated.outcome().history();
-        long ofClients =
-                violated.violation().evidence().stream()
-                        .flatMap(evidence -> evidence.operations().stream())
-                        .mapToLong(i ->
-                                history.outcome(i) == OK
-                                        ? history.returnedNanos(i)
-                                        : history.invokedNanos(i))
-                        .max()
-                        .orElse(-1);
-        return ofClients >= 0
-                ? ofClients
-                : history.nemesis(NemesisEvent.NodeFailed.class)
-                        .filter(failure -> failure.excuse().isEmpty())
-                        .mapToLong(NemesisEvent::timeNanos)
-                        .findFirst()
-                        .orElse(history.endNanos());
+        return EvidenceTime.findInHistory(violated.violation(), violated.outcome().history());
     }
 
     /// Empty if there was no time for two moments.

@@ -66,20 +66,20 @@ public final class SeenBugs {
         return results.getLast();
     }
 
-    /// Tells whether a try with this unshrunk id should be triaged.
-    public boolean needsTriage(BugId suspect) {
+    /// Tells whether a try with this unshrunk id should be triaged. Any thread may ask.
+    public synchronized boolean needsTriage(BugId suspect) {
         return !signatures.containsKey(suspect)
                 && tries.getOrDefault(suspect, 0L) + 1 >= nextTriage.getOrDefault(suspect, 0L);
     }
 
     /// Counts a try that needs no triage, and returns the signature of its bug.
-    public Signature count(BugId suspect) {
+    public synchronized Signature count(BugId suspect) {
         tries.merge(suspect, 1L, Long::sum);
         return Objects.requireNonNull(signatures.getOrDefault(suspect, lastBySuspect.get(suspect)));
     }
 
     /// Remembers the result of a triage.
-    public void add(BugId suspect, BugId shrunk, Signature signature) {
+    public synchronized void add(BugId suspect, BugId shrunk, Signature signature) {
         lastBySuspect.put(suspect, signature);
         // One that is not shrunk was matched by the faults of its plan, which the next may lack.
         if (shrunk.needs().isKnown() || signature.equals(shrunk.toSignature())) {

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -173,6 +174,9 @@ public final class Triage {
                                 Plural.plain(shrunk.runs(), "run"),
                                 Plural.plain(shrunk.strikes(), "strike"),
                                 Plural.plain(shrunk.operations(), "operation")));
+        if (shrunk.end() == Shrunk.End.STOPPED && !interrupt.isCancelled()) {
+            listener.note(estimateShrinking(shrunk.runs()));
+        }
         Optional<Inevitability> moment = explain(shrunk);
         Optional<TestedCause> cause = testCause(shrunk);
         TriageNotes notes =
@@ -190,6 +194,19 @@ public final class Triage {
                             cause.ifPresent(tested -> tested.write(run));
                         })
                 .map(found -> identify(found, knowledge));
+    }
+
+    /// Says how long the runs that the time limit has prevented would take, at the pace so far.
+    private String estimateShrinking(int runs) {
+        double secondsPerRun = shrinkingTime.toMillis() / 1e3 / runs;
+        return String.format(
+                Locale.ROOT,
+                "a run took about %.1f s, so the remaining %d runs of shrinking need up to %d min: give the finding to  ordeal shrink, or search with  --shrink %dm",
+                secondsPerRun,
+                maxRuns - runs,
+                (long) Math.ceil(secondsPerRun * (maxRuns - runs) / 60),
+                // Shrinking gets two thirds of that option.
+                (long) Math.ceil(1.5 * secondsPerRun * maxRuns / 60));
     }
 
     /// Tests for [LostWrites] if a known bug would otherwise match the violation.
@@ -294,7 +311,17 @@ public final class Triage {
         }
         Outcome first = Try.of(plan, executor).outcome();
         if (first.wasCutBy(Outcome.Cause.CANCELLED)) {
-            throw new CancellationException("time ran out during the first run");
+            throw new CancellationException(
+                    interrupt.isCancelled()
+                            ? "interrupted during the first run"
+                            : "time ran out during the first run, so its %s runs need more than %s min"
+                                    .formatted(
+                                            maxRuns,
+                                            Math.max(
+                                                    1,
+                                                    shrinkingTime
+                                                            .multipliedBy(maxRuns)
+                                                            .toMinutes())));
         }
         if (first.cut() != null) {
             throw new ClusterException(first.cut().reason());
