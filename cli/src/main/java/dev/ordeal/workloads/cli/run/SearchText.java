@@ -22,6 +22,10 @@ import java.util.stream.Stream;
 final class SearchText {
     private static final String BARS = "▁▂▃▄▅▆▇█";
     private static final int MOST_DOUBTS = 5;
+
+    /// Fewer tries say nothing about whether coverage still grows: some are surveys, and each finds new behaviours.
+    private static final int MIN_TRIES_OF_CURVE = 10;
+
     private static final int MAX_GOALS = 8;
 
     private SearchText() {}
@@ -76,7 +80,9 @@ final class SearchText {
             if (!isApplication) {
                 goals.putAll(summary.reach().milestones());
                 print(summary.reach(), out);
-                printCurve(summary.curve(), out);
+                if (summary.tries() >= MIN_TRIES_OF_CURVE) {
+                    printCurve(summary.curve(), out);
+                }
             }
             printGoals("Reached: ", goals, true, out);
             printGoals("Not reached: ", goals, false, out);

@@ -54,6 +54,7 @@ import org.jspecify.annotations.Nullable;
 /// @param counted the texts of the faults of which a strike counted, and the ids of the mistakes that had an opportunity; null in earlier releases
 /// @param writes the decoded ones, if the search has the serial check
 /// @param transfers null if the try had none
+/// @param survey null for applications, for tries with drawn faults, and in the journals of earlier releases
 public record Measurements(
         long activeNanos,
         long longestFaultNanos,
@@ -69,7 +70,8 @@ public record Measurements(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> counted,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
                 List<Step.Name> writes,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Transfers transfers)
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Transfers transfers,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SurveyFacts survey)
         implements Serializable {
     private static final List<String> RESTARTS = List.of("kill", "power", "stop");
 
@@ -134,7 +136,8 @@ public record Measurements(
                 plan.spec().finalChecks().serial() == null
                         ? List.of()
                         : writes(all, isUnderLoad, history),
-                plan.isApplicationTry() ? null : findTransfers(plan, outcome));
+                plan.isApplicationTry() ? null : findTransfers(plan, outcome),
+                plan.isApplicationTry() ? null : SurveyFacts.measure(plan, outcome).orElse(null));
     }
 
     private static @Nullable Transfers findTransfers(Scenario plan, Outcome outcome) {
@@ -255,7 +258,8 @@ public record Measurements(
                 serial,
                 counted,
                 writes,
-                transfers);
+                transfers,
+                survey);
     }
 
     private static long active(History history) {

@@ -1,9 +1,13 @@
 package dev.ordeal.workloads.search.application;
 
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.coverage.Features;
 import dev.ordeal.workloads.search.strategy.RestartBudget;
+import dev.ordeal.workloads.search.strategy.Window;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
@@ -32,10 +36,13 @@ public record StartCost(long callsOfStart, long callsPerSecond, List<String> cra
         if (calls.inStart() < EXPENSIVE_CALLS_PER_NODE * plan.spec().nodes()) {
             return Optional.empty();
         }
+        History history = outcome.history();
+        long sinceLoadNanos = history.endNanos() - Features.phaseNanos(history, RunPhase.LOAD);
         return Optional.of(
                 new StartCost(
                         calls.inStart(),
-                        (calls.inLoad() + calls.afterLoad()) / plan.spec().time().toSeconds(),
+                        (calls.inLoad() + calls.afterLoad())
+                                / Math.max(1, sinceLoadNanos / Window.SECOND),
                         outcome.strikes().stream()
                                 .flatMap(strike -> RestartBudget.crashPoint(strike).stream())
                                 .distinct()

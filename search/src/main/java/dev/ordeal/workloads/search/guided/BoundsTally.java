@@ -78,7 +78,8 @@ final class BoundsTally {
             @Nullable ApplicationPlanner application,
             @Nullable SerialSummary serial,
             Account account,
-            String transferAdvice) {
+            String transferAdvice,
+            String busiestThread) {
         return new SearchBounds(
                 activeNanos,
                 longestFaultNanos,
@@ -105,7 +106,8 @@ final class BoundsTally {
                         trafficTransfers,
                         transferAdvice,
                         describe(acceptedSizes.reversed()),
-                        describe(refusedSizes)));
+                        describe(refusedSizes)),
+                busiestThread);
     }
 
     /// The experiments, or else the combinations of the bursts.

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// @param description the fingerprint of the system's description. With another one, the plans may have faults or settings that it forbids
 /// @param searches what it and those before it have tested; null before version 3
 /// @param programs the build with which those experiments have passed; null before version 3
+/// @param surveys those of a replicated system with that build; empty before version 4
 /// @param finished only in version 2: by the id of an experiment, how often searches have finished it with any build
 record CorpusFile(
         int formatVersion,
@@ -42,9 +43,10 @@ record CorpusFile(
         List<StoredPlan> plans,
         @Nullable EarlierSearches searches,
         @Nullable ProgramFingerprints programs,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Surveys.Finished> surveys,
         @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
                 Map<String, Integer> finished) {
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
     private static final int MAX_PLANS = 60;
 
     record StoredPlan(String plan, long endNanos, List<StoredFeature> features) {}
@@ -57,6 +59,7 @@ record CorpusFile(
             Corpus corpus,
             EarlierSearches searches,
             ProgramFingerprints programs,
+            List<Surveys.Finished> surveys,
             Space space) {
         List<StoredPlan> plans = new ArrayList<>();
         for (List<Corpus.Entry> entries : corpus.rarestPlans(MAX_PLANS)) {
@@ -87,6 +90,7 @@ record CorpusFile(
                                 plans,
                                 searches,
                                 programs,
+                                surveys,
                                 Map.of()));
             }
             Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
@@ -109,6 +113,13 @@ record CorpusFile(
         return Optional.ofNullable(programs)
                 .filter(stored ->
                         !stored.equals(ProgramFingerprints.NONE) && stored.changes(spec).isEmpty());
+    }
+
+    /// The surveys that a search need not repeat, because its programs are unchanged. One with an old version surveys the new one itself.
+    List<Surveys.Finished> listKeptSurveys(RunSpec spec) {
+        return spec.upgradeFrom() == null && unchangedPrograms(spec).isPresent()
+                ? surveys
+                : List.of();
     }
 
     EarlierSearches earlierSearches() {

@@ -35,8 +35,9 @@ import java.util.stream.Stream;
 
 /// `ordeal explore` as a library: runs [GuidedPlans] in a [Search], writes the [Journal], and triages violations. It prints nothing.
 public final class Exploration {
-    /// A try can take minutes. Quick ones may finish after a violation, because shrinking reuses their warm JVMs.
-    private static final Duration WAIT_FOR_OTHER_TRIES = Duration.ofSeconds(5);
+    /// A try can take minutes, so a violation cancels those beside it. Quick ones may finish: then the search finds the same on any number
+    /// of cores, and shrinking reuses their warm JVMs.
+    private static final Duration WAIT_FOR_OTHER_TRIES = Duration.ofSeconds(3);
 
     /// Follows a search, on the thread that runs it.
     public interface Listener extends Triage.Listener {
@@ -97,7 +98,15 @@ public final class Exploration {
         this.results = results;
         knownAtStart = known.ids();
         this.listener = listener;
-        plans = new GuidedPlans(this.space);
+        List<Surveys.Finished> keptSurveys =
+                CorpusFile.find(journal.initialCorpus())
+                        .map(stored -> stored.listKeptSurveys(space.base()))
+                        .orElse(List.of());
+        if (!keptSurveys.isEmpty()) {
+            listener.note(
+                    "the programs are unchanged, so the surveys of the last search still hold");
+        }
+        plans = new GuidedPlans(this.space, keptSurveys);
         page = SearchPageWriter.resuming(journal.directory(), results);
         if (Files.exists(journal.initialCorpus())) {
             listener.note(CorpusFile.load(journal.initialCorpus(), plans.planner.corpus, space));
@@ -209,6 +218,7 @@ public final class Exploration {
                 plans.planner.corpus,
                 plans.planner.experiments.earlier.then(plans.planner.experiments.account()),
                 journal.programs(),
+                plans.planner.surveys.listReusable(),
                 space);
     }
 
@@ -228,13 +238,21 @@ public final class Exploration {
                 TryResult::of,
                 new Search.Listener<TryResult>() {
                     @Override
+                    public void preview(long index, TryResult result) {
+                        if (plans.planner.sizes.findTrial(Math.toIntExact(index)).isEmpty()
+                                && result.bugs().stream().anyMatch(triage.seenBugs::needsTriage)) {
+                            ofTries.cancelAfter(WAIT_FOR_OTHER_TRIES);
+                        }
+                    }
+
+                    @Override
                     public boolean accept(TryResult ofNextTry) throws InterruptedException {
                         TryResult result = excuseIfTrial(ofNextTry);
                         boolean mayBeNew =
                                 result.bugs().stream().anyMatch(triage.seenBugs::needsTriage);
                         if (mayBeNew || !result.maskingChecks().isEmpty()) {
                             waiting.add(result);
-                            if (mayBeNew && listener.stopsAtNewBug()) {
+                            if (mayBeNew) {
                                 ofTries.cancelAfter(WAIT_FOR_OTHER_TRIES);
                             }
                             return false;
@@ -367,8 +385,11 @@ public final class Exploration {
     private void count(TryResult result, Observation observed, SearchTriage.OfTry triaged) {
         int index = nextIndex++;
         Observation seen = plans.inViewOfSurvey(index, observed);
-        if (index == 0 && seen.result() == ExitCode.FAILED) {
-            failWithLogs(seen);
+        boolean rulesOutSize = plans.isOptionalSurvey(index) && result.didNotStart();
+        if (seen.result() == ExitCode.FAILED
+                && (index == 0 || plans.mustRun(index))
+                && !rulesOutSize) {
+            failWithLogs(index, seen);
         }
         if (index == 0) {
             result.notes().forEach(note -> listener.note("note: " + note));
@@ -379,7 +400,7 @@ public final class Exploration {
             }
         }
         noteEpisodes(index, seen);
-        if (plans.isOptionalSurvey(index) && result.didNotStart()) {
+        if (rulesOutSize) {
             listener.note(
                     "no try will have --nodes %s: %s"
                             .formatted(plans.plan(index).spec().nodes(), seen.sentence()));
@@ -449,8 +470,8 @@ public final class Exploration {
     }
 
     /// A try leaves no logs. A recorded run of it fails in the same way, and keeps the logs that its message names.
-    private void failWithLogs(Observation firstTry) {
-        Scenario plan = plans.plan(0);
+    private void failWithLogs(int index, Observation firstTry) {
+        Scenario plan = plans.plan(index);
         Executor.of(plan, interrupt)
                 .record(Session.begin(plan, results, SessionOptions.DEFAULT.ofSearch()));
         throw new ClusterException(firstTry.sentence());

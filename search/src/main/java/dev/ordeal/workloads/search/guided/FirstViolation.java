@@ -36,10 +36,10 @@ public final class FirstViolation {
                         result -> {
                             Observation seen =
                                     plans.inViewOfSurvey(plans.tries(), result.observation());
-                            if (plans.tries() == 0 && seen.result() == ExitCode.FAILED) {
+                            if (plans.mustRun(plans.tries()) && seen.result() == ExitCode.FAILED) {
                                 throw new ClusterException(seen.sentence());
                             }
-                            plans.learn(plans.delta(seen));
+                            plans.learn(plans.delta(plans.excuseIfOptional(seen)));
                             syscalls.addAndGet(result.syscalls().total());
                             isFound.set(
                                     seen.result() == ExitCode.VIOLATED

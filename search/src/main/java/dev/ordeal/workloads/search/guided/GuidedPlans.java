@@ -55,20 +55,47 @@ final class GuidedPlans implements PlanSource {
     /// Whether some valid try is from a release that did not measure that.
     private boolean hasUncountedTries;
 
-    private boolean isSurveyValid;
+    private boolean haveAllKindsSucceeded;
     private int tries;
     private int unknownTries;
     private int generationEnd;
     private int nextSize = FIRST_GENERATION;
 
     GuidedPlans(Space space) {
+        this(space, List.of());
+    }
+
+    /// @param kept the surveys of an earlier search of the same programs, which are not repeated
+    GuidedPlans(Space space, List<Surveys.Finished> kept) {
         planner = new Planner(space);
         rules = space.rules();
         ownChecks = space.ownChecks();
         generationEnd =
                 planner.application == null
-                        ? planner.surveys()
+                        ? assignFirstTries(kept)
                         : planner.application.assignSurveys();
+    }
+
+    private int assignFirstTries(List<Surveys.Finished> kept) {
+        for (Surveys.Finished survey : kept) {
+            planner.learnSurvey(survey);
+            planner.learnEvents(survey.seen());
+        }
+        haveAllKindsSucceeded = planner.surveys.isFirstValid();
+        return assignGeneration(0);
+    }
+
+    /// Returns the end of the generation that begins with this try. One that a survey cuts short does not double the next.
+    private int assignGeneration(int first) {
+        int wantedEnd = first + nextSize;
+        int end =
+                planner.application == null
+                        ? planner.assignSurveys(first, wantedEnd)
+                        : planner.application.assignUpTo(wantedEnd);
+        if (planner.application != null || end == wantedEnd) {
+            nextSize = Math.min(GENERATION, 2 * nextSize);
+        }
+        return end;
     }
 
     /// The number of tries that it has learned from, and so the index of the next one.
@@ -86,9 +113,28 @@ final class GuidedPlans implements PlanSource {
         return Collections.unmodifiableSet(featureNumbers.keySet());
     }
 
+    private boolean isFailoverSurvey(int index) {
+        return planner.surveys
+                .find(index)
+                .filter(survey -> survey.topic() == Surveys.Topic.FAILOVER)
+                .isPresent();
+    }
+
+    /// Whether the search cannot go on if this try fails to run, because no try has shown yet that the system runs at all.
+    boolean mustRun(int index) {
+        return (index == 0 || isFailoverSurvey(index)) && !isOptionalSurvey(index);
+    }
+
     /// Whether a try only asks if the system runs with another number of nodes, which nobody has claimed.
     boolean isOptionalSurvey(int index) {
-        return index > 0 && index < planner.surveys();
+        return planner.surveys.isOptional(index);
+    }
+
+    /// Takes what the next try has shown. If that is an optional survey and has failed to run, it only rules out its number of nodes.
+    Observation excuseIfOptional(Observation seen) {
+        return isOptionalSurvey(tries) && seen.result() == ExitCode.FAILED
+                ? seen.excused(HarmlessCause.UNSUPPORTED_SIZE)
+                : seen;
     }
 
     /// Whether no trial of the same sort, of values or of keys, has failed so far.
@@ -105,17 +151,32 @@ final class GuidedPlans implements PlanSource {
     }
 
     /// What a try counts as in this search. A short one with harsh faults often has no successful compare-and-set, but has still compared
-    /// its reads and writes. It is valid if the first survey has shown that each of its kinds of operation can succeed.
+    /// its reads and writes. It is valid if an earlier try has shown that each of its kinds of operation can succeed.
     Observation inViewOfSurvey(int index, Observation seen) {
         return seen.has(HarmlessCause.KIND_NEVER_SUCCEEDED)
-                        && isSurveyValid
-                        && kindsOfOperations(0).containsAll(kindsOfOperations(index))
+                        && haveAllKindsSucceeded
+                        && kindsOfOperations(planFirstSurvey())
+                                .containsAll(kindsOfOperations(plan(index)))
                 ? seen.asValid()
                 : seen;
     }
 
-    private Set<String> kindsOfOperations(int index) {
-        return plan(index).plan().arrivals().stream()
+    private boolean hasAllKindsOfSurvey(int index) {
+        return kindsOfOperations(plan(index)).containsAll(kindsOfOperations(planFirstSurvey()));
+    }
+
+    /// The plan of the first survey, also if an earlier search has made it.
+    private Scenario planFirstSurvey() {
+        return planner.application != null
+                ? plan(0)
+                : planner.surveyPlans
+                        .planFailover(planner.surveys.firstNodeCount())
+                        .scenario()
+                        .withRules(rules);
+    }
+
+    private static Set<String> kindsOfOperations(Scenario plan) {
+        return plan.plan().arrivals().stream()
                 .map(arrival -> arrival.operation().f())
                 .collect(Collectors.toSet());
     }
@@ -146,7 +207,8 @@ final class GuidedPlans implements PlanSource {
                 planner.application,
                 space.checksSerially() ? serial : null,
                 account,
-                planner.aimsAtTransfers() ? planner.catchUp.advise() : "");
+                planner.aimsAtTransfers() ? planner.catchUp.advise() : "",
+                planner.surveys.slack.describeBusiestThread(planner.surveys.electionNanos()));
     }
 
     Optional<ApplicationPlanner> application() {
@@ -224,7 +286,7 @@ final class GuidedPlans implements PlanSource {
 
     /// The mistakes that the tries can test, and whether one of them has had an opportunity for each.
     Map<Mistake, Boolean> testedMistakes() {
-        ProbePlanner first = new ProbePlanner(plan(0));
+        ProbePlanner first = new ProbePlanner(planFirstSurvey());
         return first.mistakes().stream()
                 .filter(mistake ->
                         first.hasReplicas() || !mistake.premises().contains(Premise.HAS_REPLICAS))
@@ -265,12 +327,17 @@ final class GuidedPlans implements PlanSource {
     void learn(CoverageDelta delta) {
         int index = tries++;
         Observation seen = delta.observation();
-        isSurveyValid |= index == 0 && seen.result() == ExitCode.VALID;
+        haveAllKindsSucceeded =
+                haveAllKindsSucceeded
+                        || (seen.result() == ExitCode.VALID
+                                && (index == 0 || planner.application == null)
+                                && hasAllKindsOfSurvey(index));
         measure(index, seen);
         // The tails of a violated plan would show its violation again, and a survey is long and
         // dull. Episodes have no times at which to cut them.
         Candidate plan =
-                index < Math.max(planner.surveys(), unknownTries)
+                index < Math.max(planner.firstDrawnTry(), unknownTries)
+                                || planner.surveys.find(index).isPresent()
                                 || seen.behaviours().isEmpty()
                                 || seen.result() != ExitCode.VALID
                         ? null
@@ -297,20 +364,17 @@ final class GuidedPlans implements PlanSource {
     void endGeneration() {
         pending.forEach(Runnable::run);
         pending.clear();
-        generationEnd += nextSize;
-        if (planner.application != null) {
-            generationEnd = planner.application.assignUpTo(generationEnd);
-        }
-        nextSize = Math.min(GENERATION, 2 * nextSize);
+        generationEnd = assignGeneration(generationEnd);
     }
 
     private void teachPlanner(int index, CoverageDelta delta, List<Corpus.Entry> entries) {
-        if (index < planner.surveys()) {
-            planner.learnSurvey(index, delta.observation());
-        }
+        planner.surveys
+                .find(index)
+                .ifPresent(survey ->
+                        planner.learnSurvey(new Surveys.Finished(survey, delta.observation())));
         Optional.ofNullable(delta.observation().measurements())
                 .map(Measurements::startCost)
-                .ifPresent(cost -> planner.rounds.learn(index, cost));
+                .ifPresent(planner.rounds::learn);
         if (delta.observation().result() == ExitCode.VALID) {
             planner.sizes.learnValid(index);
         }
@@ -318,12 +382,6 @@ final class GuidedPlans implements PlanSource {
             planner.corpus.keep(entries);
         }
         delta.knownNumbers().mapToObj(features::get).forEach(planner.corpus::count);
-        for (Feature feature : delta.observation().behaviours().keySet()) {
-            if (feature.kind() == Feature.Kind.EVENT) {
-                planner.events.add(feature.subject());
-            } else if (feature.kind() == Feature.Kind.START_EVENT) {
-                planner.events.addOfStart(feature.subject());
-            }
-        }
+        planner.learnEvents(delta.observation());
     }
 }

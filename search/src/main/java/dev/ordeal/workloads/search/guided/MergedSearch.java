@@ -188,7 +188,8 @@ public final class MergedSearch {
                 Math.max(one.secondsLeft(), other.secondsLeft()),
                 hasLists ? SerialSummary.of(account) : serial.orElse(null),
                 account,
-                one.state().plus(other.state()));
+                one.state().plus(other.state()),
+                one.busiestThread().isEmpty() ? other.busiestThread() : one.busiestThread());
     }
 
     private static SearchBounds.Cell sum(SearchBounds.Cell one, SearchBounds.Cell other) {

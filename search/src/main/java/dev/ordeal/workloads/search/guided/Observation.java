@@ -12,6 +12,7 @@ import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.results.report.Summary;
 import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.search.application.Measurements;
+import dev.ordeal.workloads.search.application.SurveyFacts;
 import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
 import dev.ordeal.workloads.search.serial.SerialLesson;
@@ -169,6 +170,10 @@ record Observation(
     Observation measuring(Measurements others) {
         return new Observation(
                 result, cause, sentence, virtualNanos, outageNanos, behaviours, others);
+    }
+
+    Optional<SurveyFacts> surveyFacts() {
+        return Optional.ofNullable(measurements).map(Measurements::survey);
     }
 
     SerialLesson serialLesson() {

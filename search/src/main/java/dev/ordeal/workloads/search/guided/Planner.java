@@ -1,10 +1,7 @@
 package dev.ordeal.workloads.search.guided;
 
-import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Control;
-import dev.ordeal.nemesis.fault.Fault;
-import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.results.night.Signature;
@@ -13,10 +10,10 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.Tolerance;
+import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.coverage.Corpus;
 import dev.ordeal.workloads.search.coverage.Feature;
-import dev.ordeal.workloads.search.coverage.Features;
 import dev.ordeal.workloads.search.experiment.ExperimentList;
 import dev.ordeal.workloads.search.strategy.Bursts;
 import dev.ordeal.workloads.search.strategy.CrashPoints;
@@ -28,25 +25,17 @@ import dev.ordeal.workloads.search.strategy.Weights;
 import dev.ordeal.workloads.search.strategy.Window;
 import dev.ordeal.workloads.triage.FaultClass;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Draws the plan of a try from what earlier generations have shown. The first tries are surveys, one for each number of nodes: they show
-/// whether the system runs with it, list its events, and measure an election. An application has an [ApplicationPlanner] beside it.
+/// Draws the plan of a try from what earlier generations have shown. A few tries are [Surveys] instead. An application has an
+/// [ApplicationPlanner] beside it.
 final class Planner {
     private static final long SECOND = 1_000 * Window.MILLI;
-    private static final long SURVEY_FAULT_NANOS = 12 * SECOND;
-
-    private static final long SURVEY_PAUSE_NANOS = 2 * SECOND;
-
-    /// A shorter outage was no election.
-    private static final long SHORTEST_ELECTION_NANOS = SECOND / 5;
 
     /// So many tries are brief, because a shallow bug is then cheap to find and to shrink.
     private static final int BRIEF_TRIES = 16;
@@ -58,6 +47,16 @@ final class Planner {
     /// Null unless the system is an application.
     final @Nullable ApplicationPlanner application;
 
+    /// The number of tries with drawn faults that have only the usual number of nodes.
+    private static final int TRIES_OF_USUAL_SIZE = 8;
+
+    /// If idle threads may wake late, one try in so many still has exact timers.
+    private static final int TRIES_PER_EXACT_ONE = 12;
+
+    private static final long MAX_EXACT_LOAD_NANOS = 15 * SECOND;
+
+    final Surveys surveys;
+    final SurveyPlans surveyPlans;
     final RoundPlanner rounds;
     final StateSizes sizes;
     final CatchUpPlanner catchUp;
@@ -67,15 +66,13 @@ final class Planner {
 
     private final Swarm swarm;
     private final boolean crashesFirstStart;
-    private final List<Integer> surveyed;
-    private final List<Integer> working = new ArrayList<>();
-    private long electionNanos = SECOND;
-    private boolean hadFailover;
     private boolean leavesOutRestarts;
 
     Planner(Space space) {
         this.space = space;
         swarm = new Swarm(space);
+        surveyPlans = new SurveyPlans(space, swarm);
+        surveys = new Surveys(space, surveyPlans, events);
         rounds = new RoundPlanner(space, swarm, events);
         sizes = new StateSizes(space, swarm);
         catchUp = new CatchUpPlanner(space, swarm, sizes, events);
@@ -90,7 +87,6 @@ final class Planner {
                 space.around() == null && Space.isApplication(space.base())
                         ? new ApplicationPlanner(space, swarm, experiments)
                         : null;
-        surveyed = application == null ? space.nodeCounts() : List.of(space.base().nodes());
     }
 
     Space space() {
@@ -126,17 +122,33 @@ final class Planner {
     /// Whether this try of the current generation does so.
     boolean makesNodeCatchUp(int index) {
         return application == null
-                && index >= surveys()
+                && !isSurvey(index)
                 && sizes.findTrial(index).isEmpty()
                 && catchUp.plans(index, space);
     }
 
-    int surveys() {
-        return surveyed.size();
+    /// Assigns the surveys among the next tries, and returns where their generation ends: at `end`, or after a survey.
+    int assignSurveys(int first, int end) {
+        if (surveys.assignIfRequired(first)) {
+            return first + 1;
+        }
+        // A try that is expensive to start gains more from faults than from another size.
+        int searched = (rounds.isStartExpensive() ? 3 : 1) * TRIES_OF_USUAL_SIZE;
+        return space.around() != null || first < surveys.firstDrawnTry() + searched
+                ? end
+                : surveys.assignNodeCount(
+                        first,
+                        end,
+                        index -> sizes.findTrial(index).isEmpty() && !catchUp.plans(index, space));
     }
 
-    List<Integer> nodeCounts() {
-        return List.copyOf(working);
+    boolean isSurvey(int index) {
+        return application == null ? surveys.find(index).isPresent() : application.isSurvey(index);
+    }
+
+    /// The index of the first try with drawn faults.
+    int firstDrawnTry() {
+        return application == null ? surveys.firstDrawnTry() : 1;
     }
 
     /// 0 if the surveys saw none.
@@ -144,36 +156,32 @@ final class Planner {
         if (application != null) {
             return application.failoverNanos();
         }
-        return hadFailover ? electionNanos : 0;
+        return surveys.hadFailover() ? surveys.electionNanos() : 0;
     }
 
-    void learnSurvey(int index, Observation seen) {
-        if (index == 0 || !seen.rulesOutItsSize()) {
-            working.add(surveyed.get(index));
+    /// Takes a survey of this search, or one that it has taken over from an earlier search.
+    void learnSurvey(Surveys.Finished done) {
+        surveys.learn(done);
+        boolean isTypical =
+                done.survey().topic() == Surveys.Topic.FAILOVER
+                        || (done.survey().topic() == Surveys.Topic.IDLE_SLACK
+                                && surveys.slack.isAllowed());
+        if (isTypical) {
+            Optional.ofNullable(done.seen().measurements())
+                    .map(Measurements::startCost)
+                    .ifPresent(rounds::learnSurvey);
         }
-        if (index > 0) {
-            return;
+    }
+
+    /// Adds the kinds of event among these behaviours to those that faults can aim at.
+    void learnEvents(Observation seen) {
+        for (Feature feature : seen.behaviours().keySet()) {
+            if (feature.kind() == Feature.Kind.EVENT) {
+                events.add(feature.subject());
+            } else if (feature.kind() == Feature.Kind.START_EVENT) {
+                events.addOfStart(feature.subject());
+            }
         }
-        hadFailover =
-                seen.outageNanos()
-                        > (space.base().needs(Control.LEADER) ? 0 : SHORTEST_ELECTION_NANOS);
-        if (hadFailover) {
-            electionNanos = Math.max(SHORTEST_ELECTION_NANOS, seen.outageNanos());
-        }
-        seen.behaviours()
-                .forEach((feature, nanos) -> {
-                    if (feature.kind() == Feature.Kind.EVENT && nanos != Features.NO_TIME) {
-                        String kind = feature.subject();
-                        if (nanos < SURVEY_PAUSE_NANOS) {
-                            events.addOfOperations(kind);
-                        } else if (hadFailover
-                                && (nanos - SURVEY_PAUSE_NANOS)
-                                                % (SURVEY_PAUSE_NANOS + SURVEY_FAULT_NANOS)
-                                        <= electionNanos) {
-                            events.addOfFailover(kind);
-                        }
-                    }
-                });
     }
 
     /// What a try runs: its [drawn][#draw] plan, with an upgrade if the search has an old version.
@@ -184,7 +192,7 @@ final class Planner {
                 .map(upgrades ->
                         isSurvey
                                 ? upgrades.survey(drawn.scenario())
-                                : upgrades.addTo(drawn, index - surveys()))
+                                : upgrades.addTo(drawn, index - firstDrawnTry()))
                 .orElseGet(drawn::scenario);
     }
 
@@ -207,42 +215,61 @@ final class Planner {
             ApplicationPlanner planner = application;
             return planner.draw(index).orElseGet(() -> ofStrategies(planner, index, rng));
         }
-        if (index < surveys()) {
-            return index == 0 ? withoutLeader(rng) : swarm.calm(surveyed.get(index), 2 * SECOND);
+        Optional<Surveys.Survey> survey = surveys.find(index);
+        if (survey.isPresent()) {
+            return surveys.plan(survey.get());
         }
         if (space.around() != null) {
             Candidate finding =
                     new Candidate(space.around(), space.around().spec().time().toNanos());
-            return index == surveys() ? finding : variant(finding, rng);
+            return index == firstDrawnTry() ? finding : variant(finding, rng);
         }
+        long electionNanos = surveys.electionNanos();
+        IdleSlack slack = surveys.slack;
         Optional<StateSizes.Trial> trial = sizes.findTrial(index);
         if (trial.isPresent()) {
-            return sizes.plan(trial.get());
+            return slack.addIfAllowed(
+                    sizes.plan(trial.get(), surveys.firstNodeCount()), electionNanos);
         }
         if (makesNodeCatchUp(index)) {
-            int nodes = drawnNodes(rng);
-            return catchUp.draw(
-                    space,
-                    nodes < 3 ? space.base().nodes() : nodes,
-                    electionNanos,
-                    hadFailover,
-                    rng);
+            return slack.addDrawn(drawCatchUp(rng), electionNanos, rng);
         }
-        if (rounds.plans(index)) {
-            return rounds.draw(index, drawnNodes(rng), drawnUnit(rng), rng);
+        int nodes = surveys.drawNodes(index);
+        if (rounds.plans(index - firstDrawnTry())) {
+            return slack.addDrawn(rounds.draw(nodes, drawnUnit(rng), rng), electionNanos, rng);
+        }
+        if (slack.isAllowed()
+                && (index - firstDrawnTry()) % TRIES_PER_EXACT_ONE == TRIES_PER_EXACT_ONE / 2) {
+            // Exact timers cost many times as much, so this try is very brief.
+            return IdleSlack.addToSlowHealing(
+                    shorten(fresh(nodes, rng), Math.min(4 * electionNanos, MAX_EXACT_LOAD_NANOS)));
         }
         if (index < BRIEF_TRIES) {
-            Candidate whole = fresh(rng);
-            return new Candidate(
-                    whole.whole(),
-                    space.either(
-                            Space.Part.TIME,
-                            whole.endNanos(),
-                            Math.min(whole.endNanos(), 4 * electionNanos)));
+            return slack.addDrawn(
+                    shorten(fresh(nodes, rng), 4 * electionNanos), electionNanos, rng);
         }
-        return rng.percent(Weights.MUTATION_PERCENT)
-                ? newTail(rng, window -> window).orElseGet(() -> fresh(rng))
-                : fresh(rng);
+        Optional<Candidate> mutated =
+                rng.percent(Weights.MUTATION_PERCENT)
+                        ? newTail(rng, window -> window)
+                        : Optional.empty();
+        return mutated.map(slack::removeUnlessAllowed)
+                .orElseGet(() -> slack.addDrawn(fresh(nodes, rng), electionNanos, rng));
+    }
+
+    private Candidate drawCatchUp(Rng rng) {
+        int nodes = surveys.drawWorkingNodes(rng);
+        return catchUp.draw(
+                space,
+                nodes < 3 ? surveys.firstNodeCount() : nodes,
+                surveys.electionNanos(),
+                surveys.hadFailover(),
+                rng);
+    }
+
+    private Candidate shorten(Candidate plan, long maxNanos) {
+        long briefNanos = Math.min(plan.endNanos(), maxNanos);
+        return new Candidate(
+                plan.whole(), space.either(Space.Part.TIME, plan.endNanos(), briefNanos));
     }
 
     private Candidate ofStrategies(ApplicationPlanner planner, int index, Rng rng) {
@@ -258,44 +285,10 @@ final class Planner {
         });
     }
 
-    /// Takes the leader away three times, for long; where none is known, each of three nodes in turn.
-    private Candidate withoutLeader(Rng rng) {
-        int nodes = surveyed.getFirst();
-        List<Fault> possible =
-                Stream.of(
-                                "pause leader",
-                                "partition leader",
-                                "kill leader",
-                                "pause one",
-                                "kill one")
-                        .map(Faults::named)
-                        .filter(space.faults(nodes)::contains)
-                        .toList();
-        if (nodes == 1
-                || possible.isEmpty()
-                || (space.base().services().areNamed() && !possible.getFirst().aimsAtTheLeader())) {
-            return swarm.calm(nodes, 2 * SECOND);
-        }
-        Fault fault = possible.getFirst();
-        List<NodeId> ids = space.base().services().nodes();
-        List<Strike> strikes = new ArrayList<>();
-        long at = SURVEY_PAUSE_NANOS;
-        for (int i = 0; i < Math.min(3, nodes); i++) {
-            Strike strike = new Strike(0, at, SURVEY_FAULT_NANOS, fault, rng.seed());
-            strikes.add(
-                    fault.aimsAtTheLeader()
-                            ? strike
-                            : strike.resolved(at, strike.aimedAt(ids.get(i), ids).orElseThrow()));
-            at = strike.endNanos() + SURVEY_PAUSE_NANOS;
-        }
-        Candidate calm = swarm.calm(nodes, at);
-        return calm.continued(0, strikes, calm.endNanos());
-    }
-
-    private Candidate fresh(Rng rng) {
+    private Candidate fresh(int nodes, Rng rng) {
         long unit = drawnUnit(rng);
         OptionalInt keys = sizes.drawKeys(Weights.MANY_KEYS_PERCENT, rng);
-        Candidate drawn = swarm.drawn(drawnNodes(rng), unit, keys, rng);
+        Candidate drawn = swarm.drawn(nodes, unit, keys, rng);
         Candidate load =
                 new Candidate(
                         sizes.withDrawnValueSize(drawn.whole(), Weights.LONG_VALUES_PERCENT, rng),
@@ -303,19 +296,8 @@ final class Planner {
         return withStrikes(load, window(load, 0, load.endNanos(), unit, rng));
     }
 
-    private int drawnNodes(Rng rng) {
-        List<Integer> counts =
-                Stream.concat(
-                                Weights.NODE_COUNTS.stream().filter(working::contains),
-                                Collections.nCopies(
-                                        Weights.NODE_COUNTS.contains(working.getFirst()) ? 0 : 10,
-                                        working.getFirst())
-                                        .stream())
-                        .toList();
-        return rng.oneOf(counts);
-    }
-
     private long drawnUnit(Rng rng) {
+        long electionNanos = surveys.electionNanos();
         // A quick system still has timers of about a second, such as that for a lost SYN.
         return rng.logBetween(
                 electionNanos, Math.clamp(SECOND, 4 * electionNanos / 3, 3 * electionNanos));
@@ -347,6 +329,7 @@ final class Planner {
 
     /// Cuts a kept plan where it shows something rare. If that is an event, a fault may fall on it.
     private Optional<Candidate> newTail(Rng rng, Function<Window, Window> narrowing) {
+        long electionNanos = surveys.electionNanos();
         Optional<String> event =
                 rng.percent(Weights.MUTATION_AT_EVENT_PERCENT) ? events.any(rng) : Optional.empty();
         boolean hitsEvent = event.isPresent();
@@ -385,6 +368,7 @@ final class Planner {
 
     /// The same plan with other randomness from the start or from some time on, or with another tail.
     private Candidate variant(Candidate finding, Rng rng) {
+        long electionNanos = surveys.electionNanos();
         Scenario plan = finding.whole();
         long end = finding.endNanos();
         long cut = rng.between(0, end);

@@ -75,7 +75,7 @@ public record Reach(
         }
         milestones.put("a node called fsync", events.containsKey("fsync"));
         return new Reach(
-                search.planner.nodeCounts(),
+                search.planner.surveys.workingNodeCounts(),
                 search.planner.failoverNanos(),
                 events,
                 faults,

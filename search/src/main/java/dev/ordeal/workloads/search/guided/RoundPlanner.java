@@ -11,6 +11,7 @@ import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.strategy.Bursts;
 import dev.ordeal.workloads.search.strategy.EventCatalog;
 import dev.ordeal.workloads.search.strategy.FaultStrategy;
+import dev.ordeal.workloads.search.strategy.QuickSuccession;
 import dev.ordeal.workloads.search.strategy.RestartBudget;
 import dev.ordeal.workloads.search.strategy.Weights;
 import dev.ordeal.workloads.search.strategy.Window;
@@ -20,19 +21,21 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/// Draws tries with several rounds of faults, for replicated systems whose start is expensive. Every second try is one, and half of those
-/// restart no node. The other tries stay short, because they vary the settings, and test first starts and empty logs.
+/// Draws tries with several rounds of faults, for replicated systems whose start is expensive. Five of six tries have rounds, and a few of
+/// those restart no node. The other tries stay short, because they vary the settings, and test first starts and empty logs.
 final class RoundPlanner {
-    /// The tries before this one are surveys, or brief.
-    private static final int FIRST_TRY = 6;
+    /// So many tries with drawn faults come first, and are brief.
+    private static final int FIRST_TRY = 2;
 
-    private static final int MAX_ROUNDS = 8;
+    private static final int TRIES_PER_SHORT_ONE = 6;
+
+    private static final int MAX_ROUNDS = 7;
 
     /// The load of a try may cost as much as this many first starts. A longer try would save little, and take too long to shrink.
     private static final int STARTS_PER_LOAD = 8;
 
     /// Of planned restarts, of which many wait for an event that never comes.
-    private static final int RESTARTS_PER_NODE = 8;
+    private static final int RESTARTS_PER_NODE = 10;
 
     private final Space space;
     private final Swarm swarm;
@@ -48,29 +51,36 @@ final class RoundPlanner {
         this.events = events;
     }
 
+    void learnSurvey(StartCost cost) {
+        maxLoadNanos = STARTS_PER_LOAD * cost.inSecondsOfLoad() * Window.SECOND;
+    }
+
     /// Takes a try of the generation that is over.
-    void learn(int index, StartCost cost) {
-        if (index == 0) {
-            maxLoadNanos = STARTS_PER_LOAD * cost.inSecondsOfLoad() * Window.SECOND;
-        }
+    void learn(StartCost cost) {
         triedCrashPoints.addAll(cost.crashPoints());
     }
 
+    boolean isStartExpensive() {
+        return maxLoadNanos > 0;
+    }
+
+    /// @param index counted from the first try with drawn faults
     boolean plans(int index) {
-        return maxLoadNanos > 0
+        return isStartExpensive()
                 && index >= FIRST_TRY
-                && index % 2 == 0
+                && index % TRIES_PER_SHORT_ONE != 0
                 && !space.fixed().contains(Space.Part.TIME)
                 // The price of test commands is in the commands.
                 && space.base().workload().own().map(OwnLoad::pace).isEmpty();
     }
 
-    Candidate draw(int index, int nodes, long electionNanos, Rng rng) {
+    Candidate draw(int nodes, long electionNanos, Rng rng) {
         boolean hasOtherFaults =
                 space.faults(nodes).stream()
                         .anyMatch(fault ->
                                 !RestartBudget.restarts(fault) && !(fault instanceof Chore));
-        boolean restarts = (index - FIRST_TRY) % 4 != 0 || nodes == 1 || !hasOtherFaults;
+        boolean restarts =
+                rng.percent(Weights.ROUNDS_WITH_RESTARTS_PERCENT) || nodes == 1 || !hasOtherFaults;
         RestartBudget budget =
                 new RestartBudget(restarts ? RESTARTS_PER_NODE * nodes : 0, triedCrashPoints);
         long recoveryNanos = Window.SECOND + 2 * electionNanos;
@@ -79,15 +89,13 @@ final class RoundPlanner {
         List<Strike> strikes = new ArrayList<>();
         long fromNanos = 0;
         do {
-            Candidate round = swarm.drawn(nodes, electionNanos, rng);
+            Candidate round = swarm.drawRound(nodes, electionNanos, rng);
             rounds.add(round);
             Window window = budget.narrow(window(rounds, fromNanos, electionNanos, rng));
             windows.add(window);
-            strikes.addAll(budget.spend(within(window, FaultStrategy.drawSome(window)), nodes));
+            strikes.addAll(budget.spend(within(window, drawStrikes(window)), nodes));
             fromNanos = window.toNanos() + recoveryNanos;
-        } while (rounds.size() < MAX_ROUNDS
-                && fromNanos < maxLoadNanos
-                && !(restarts && budget.isSpent()));
+        } while (rounds.size() < MAX_ROUNDS && fromNanos < maxLoadNanos);
         Candidate load = swarm.joined(rounds, recoveryNanos, rng);
         List<Arrival> arrivals = new ArrayList<>();
         for (Window window : windows) {
@@ -100,6 +108,14 @@ final class RoundPlanner {
         arrivals.addAll(arrivals(load, load.endNanos(), Long.MAX_VALUE)); // For new tails.
         return new Candidate(load.whole().withArrivals(arrivals), load.endNanos())
                 .continued(0, strikes, load.endNanos());
+    }
+
+    private static List<Strike> drawStrikes(Window window) {
+        List<Strike> quick =
+                window.rng().percent(Weights.QUICK_SUCCESSION_PERCENT)
+                        ? QuickSuccession.drawStrikes(window)
+                        : List.of();
+        return quick.isEmpty() ? FaultStrategy.drawSome(window) : quick;
     }
 
     private static List<Arrival> arrivals(Candidate load, long fromNanos, long toNanos) {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param secondsLeft about how long the pending races, retries and first pass would take; 0 if that is unknown
 /// @param serial null unless the serial check is on
 /// @param state empty for applications, and in the files of earlier releases
+/// @param busiestThread a sentence on the thread that makes its tries expensive; empty if there is none
 /// @param account empty in the files of earlier releases
 public record SearchBounds(
         long activeNanos,
@@ -35,13 +36,15 @@ public record SearchBounds(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) long secondsLeft,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialSummary serial,
         Account account,
-        StateSummary state) {
+        StateSummary state,
+        String busiestThread) {
     private static final int MAX_UNREACHED = 4;
     private static final int MAX_TIMERS = 8;
 
     public SearchBounds {
         account = Objects.requireNonNullElse(account, Account.EMPTY);
         state = Objects.requireNonNullElse(state, StateSummary.NONE);
+        busiestThread = Objects.requireNonNullElse(busiestThread, "");
     }
 
     /// One combination of service, kind of event and fault.
@@ -74,7 +77,8 @@ public record SearchBounds(
                 seconds,
                 serial,
                 account,
-                state);
+                state,
+                busiestThread);
     }
 
     private List<String> ofCombinations() {

@@ -1,8 +1,10 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.execute.Cancellation;
@@ -117,7 +119,7 @@ final class SearchTriage {
                             result.bugs(),
                             suspect ->
                                     triageBug(
-                                            plan,
+                                            listRepetitions(plan, suspect, result),
                                             suspect,
                                             suspect.equals(result.bugs().getFirst())
                                                     ? seen.sentence()
@@ -167,7 +169,7 @@ final class SearchTriage {
                                 others,
                                 bug ->
                                         triageBug(
-                                                plan,
+                                                List.of(plan),
                                                 bug,
                                                 bug.toSignature().violation(),
                                                 List.of()),
@@ -218,13 +220,31 @@ final class SearchTriage {
                     cpuSeconds());
         }
 
-        private Novelty triageBug(Scenario plan, BugId suspect, String what, List<Integer> episodes)
+        /// Lists the plans that may repeat a violation, the best first. One that ends at the evidence is the cheapest. A lack of progress
+        /// must also show without the slack of idle threads, because no machine is busy for ever.
+        private static List<Scenario> listRepetitions(Scenario plan, BugId bug, TryResult result) {
+            Timing timing = plan.timing();
+            if (timing != null && plan.roleOf(bug.check()) == CheckRole.PROGRESS) {
+                return List.of(plan.withTiming(timing.withExactHealing()));
+            }
+            Long loadNanos = result.loadUntilEvidenceNanos().get(bug);
+            return loadNanos == null || loadNanos >= plan.spec().time().toNanos()
+                    ? List.of(plan)
+                    : List.of(plan.until(loadNanos), plan);
+        }
+
+        /// @param plans each is triaged only if those before it do not show the bug
+        private Novelty triageBug(
+                List<Scenario> plans, BugId suspect, String what, List<Integer> episodes)
                 throws InterruptedException {
             long cpuSeconds = cpuSeconds();
             listener.note(
                     "try %s, after %s s of CPU: found, shrinking and repeating it: %s"
                             .formatted(index, cpuSeconds, what));
-            Triaged found = triage().suspecting(episodes).run(plan, suspect).orElse(null);
+            Triaged found = null;
+            for (int i = 0; i < plans.size() && found == null; i++) {
+                found = triage().suspecting(episodes).run(plans.get(i), suspect).orElse(null);
+            }
             if (found == null) {
                 return Novelty.UNCONFIRMED;
             }
@@ -279,7 +299,10 @@ final class SearchTriage {
                                     : 0,
                             time.multipliedBy(2).dividedBy(3))
                     .explaining(time.dividedBy(3))
-                    .withNodeCounts(planner.nodeCounts())
+                    .withNodeCounts(
+                            planner.application == null
+                                    ? planner.surveys.possibleNodeCounts()
+                                    : List.of())
                     .knowing(this::match)
                     .watchedBy(listener);
         }

@@ -84,12 +84,12 @@ final class StateSizes {
     }
 
     /// A trial of keys writes most of them, at a rate that heavy systems still follow.
-    Candidate plan(Trial trial) {
+    Candidate plan(Trial trial, int nodes) {
         Candidate calm =
                 trial.keys > 0
                         ? swarm.calm(
                                 space.base().nodes(), 5 * Window.SECOND, trial.keys, trial.keys)
-                        : swarm.calm(space.base().nodes(), 2 * Window.SECOND);
+                        : swarm.calm(nodes, 2 * Window.SECOND);
         return new Candidate(withValueSize(calm.whole(), trial.valueBytes), calm.endNanos());
     }
 

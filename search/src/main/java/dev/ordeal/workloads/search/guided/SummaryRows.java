@@ -57,6 +57,9 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
         if (bounds != null) {
             names("Faults that were off: ", bounds.faultsOff()).ifPresent(lines::add);
             lines.addAll(bounds.state().lines());
+            if (!bounds.busiestThread().isEmpty()) {
+                lines.add(bounds.busiestThread());
+            }
             timeLeft(bounds)
                     .ifPresent(time ->
                             lines.add(

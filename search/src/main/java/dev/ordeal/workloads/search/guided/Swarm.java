@@ -66,6 +66,24 @@ final class Swarm {
                 scenario(spec, OperationMix.CHANGES, Timing.CALM), spec.time().toNanos());
     }
 
+    /// The ranges from which the length of a load, in elections, the number of its operations and that of its clients are drawn.
+    private record Extent(
+            int minElections,
+            int maxElections,
+            int minOperations,
+            int maxOperations,
+            int maxClientsOfNode) {
+        static final Extent OF_TRY = new Extent(8, 28, 100, 700, MOST_CLIENTS_OF_NODE);
+
+        /// The systems that get rounds pay much for each operation and each client, and earlier rounds have already given them a history.
+        static final Extent OF_ROUND = new Extent(6, 16, 40, 200, 6);
+    }
+
+    /// Draws one of several rounds, for [#joined].
+    Candidate drawRound(int nodes, long electionNanos, Rng rng) {
+        return draw(Extent.OF_ROUND, nodes, electionNanos, OptionalInt.empty(), rng);
+    }
+
     /// Its load is twice as long as it runs, so that it has room for new tails.
     Candidate drawn(int nodes, long electionNanos, Rng rng) {
         return drawn(nodes, electionNanos, OptionalInt.empty(), rng);
@@ -73,15 +91,27 @@ final class Swarm {
 
     /// @param keys empty: a few
     Candidate drawn(int nodes, long electionNanos, OptionalInt keys, Rng rng) {
+        return draw(Extent.OF_TRY, nodes, electionNanos, keys, rng);
+    }
+
+    private Candidate draw(
+            Extent extent, int nodes, long electionNanos, OptionalInt keys, Rng rng) {
         long length =
                 space.either(
                         Space.Part.TIME,
                         base.time().toNanos(),
                         Math.max(
                                 SECOND,
-                                rng.logBetween(8 * electionNanos, 28 * electionNanos)
+                                rng.logBetween(
+                                                extent.minElections * electionNanos,
+                                                extent.maxElections * electionNanos)
                                         / (nodes == 1 ? 2 : 1)));
-        long rate = Math.max(1, rng.logBetween(100, 700) * SECOND / length);
+        long rate =
+                Math.max(
+                        1,
+                        rng.logBetween(extent.minOperations, extent.maxOperations)
+                                * SECOND
+                                / length);
         long timeout =
                 Math.clamp(
                         rng.logBetween(2 * electionNanos / 3, 5 * electionNanos),
@@ -89,7 +119,7 @@ final class Swarm {
                         10 * SECOND);
         // Enough that a node which answers nobody is still asked.
         int clientsOfNode =
-                Math.clamp(3 * rate * timeout / SECOND / nodes / 2, 4, MOST_CLIENTS_OF_NODE);
+                Math.clamp(3 * rate * timeout / SECOND / nodes / 2, 4, extent.maxClientsOfNode);
         Size size =
                 new Size(
                         nodes,
@@ -163,7 +193,10 @@ final class Swarm {
         RunSpec spec = spec(size, first.spec().seed(), first.spec().options());
         return new Candidate(
                 first.with(spec, RunPlan.of(spec, periods))
-                        .withTiming(Objects.requireNonNull(first.timing()).withLaterRounds(later)),
+                        .withTiming(
+                                Objects.requireNonNull(first.timing())
+                                        .withLaterRounds(later)
+                                        .sleepingWhenIdle()),
                 endNanos);
     }
 

@@ -10,9 +10,11 @@ import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.triage.EvidenceTime;
 import dev.ordeal.workloads.triage.SuspectEpisodes;
 import dev.ordeal.workloads.triage.Violation;
 import java.io.Serializable;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// What a worker sends back for a try of the guided search.
 ///
 /// @param bugs of the unshrunk plan; empty unless it is violated
+/// @param loadUntilEvidenceNanos for the bugs that showed during the load, how much of the load they need
 /// @param maskingChecks the violated checks, if a check of the user got no verdict beside them. A violated run does not wait for late work
 /// @param warnings by the name of a check or by a status, the first one
 /// @param cut why the run did not reach its end; null if it did
@@ -31,6 +34,7 @@ record TryResult(
         Observation observation,
         List<BugId> bugs,
         Map<BugId, List<Integer>> suspectEpisodes,
+        Map<BugId, Long> loadUntilEvidenceNanos,
         List<String> maskingChecks,
         Map<String, String> warnings,
         Outcome.@Nullable Cause cut,
@@ -59,6 +63,7 @@ record TryResult(
                                                                 bug, plan, outcome.judgement()),
                                                         outcome.history()),
                                         (first, same) -> first)),
+                findLoadsUntilEvidence(bugs, plan, outcome),
                 maskingChecks(plan, outcome),
                 warnings(outcome),
                 outcome.cut() == null ? null : outcome.cut().cause(),
@@ -66,6 +71,17 @@ record TryResult(
                 outcome.trace().notes(),
                 SearchPageWriter.testedBy(outcome),
                 outcome.trace().syscalls());
+    }
+
+    private static Map<BugId, Long> findLoadsUntilEvidence(
+            List<BugId> bugs, Scenario plan, Outcome outcome) {
+        Map<BugId, Long> lengths = new HashMap<>();
+        for (BugId bug : bugs) {
+            EvidenceTime.findLengthOfLoad(
+                            new Violation(bug, plan, outcome.judgement()), outcome.history())
+                    .ifPresent(nanos -> lengths.put(bug, nanos));
+        }
+        return lengths;
     }
 
     private static Map<String, String> warnings(Outcome outcome) {
@@ -101,6 +117,7 @@ record TryResult(
         return new TryResult(
                 observation.excused(HarmlessCause.UNSUPPORTED_SIZE).with(Map.of()),
                 List.of(),
+                Map.of(),
                 Map.of(),
                 List.of(),
                 Map.of(),

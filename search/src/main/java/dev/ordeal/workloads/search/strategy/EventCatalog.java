@@ -35,11 +35,14 @@ public final class EventCatalog {
     }
 
     public void add(String kind) {
-        group(kind).add(kind);
+        // A search that has taken over a survey meets its events again.
+        if (!group(kind).contains(kind)) {
+            group(kind).add(kind);
+        }
     }
 
     public void addOfStart(String kind) {
-        if (Event.isOfDisk(kind)) {
+        if (Event.isOfDisk(kind) && !ofStart.contains(kind)) {
             ofStart.add(kind);
         }
     }

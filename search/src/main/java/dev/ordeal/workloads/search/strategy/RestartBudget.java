@@ -36,10 +36,6 @@ public final class RestartBudget {
                 .map(trigger -> strike.fault().kind() + " " + trigger.text());
     }
 
-    public boolean isSpent() {
-        return remaining == 0;
-    }
-
     /// The same window with only the faults that can still be afforded.
     public Window narrow(Window window) {
         return window.narrowed(

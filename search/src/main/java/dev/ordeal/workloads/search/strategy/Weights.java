@@ -23,6 +23,16 @@ public final class Weights {
     public static final List<Integer> NODE_COUNTS =
             List.of(3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 4, 1, 1, 1, 1);
 
+    // RoundPlanner
+    public static final int ROUNDS_WITH_RESTARTS_PERCENT = 85;
+    public static final int QUICK_SUCCESSION_PERCENT = 65;
+
+    // QuickSuccession
+    public static final List<String> QUICK_CRASHES = List.of("kill", "power");
+    public static final List<String> QUICK_ISOLATIONS = List.of("partition", "partition", "pause");
+    public static final int QUICK_MIN_CRASH_PERCENT = 22;
+    public static final int QUICK_MAX_CRASH_PERCENT = 40;
+
     // Swarm
     public static final int SLOW_LINKS_PERCENT = 60;
     public static final int SLOW_DISKS_WITH_SLOW_LINKS_PERCENT = 15;

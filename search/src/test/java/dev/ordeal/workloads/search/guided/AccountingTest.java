@@ -203,6 +203,7 @@ final class AccountingTest {
                             lesson,
                             null,
                             List.of(),
+                            null,
                             null);
             Observation seen =
                     new Observation(
@@ -409,6 +410,7 @@ final class AccountingTest {
                     new Corpus(),
                     search.space.share().inherited().then(summary.account()),
                     search.journal.programs(),
+                    List.of(),
                     search.space);
             return summary;
         }

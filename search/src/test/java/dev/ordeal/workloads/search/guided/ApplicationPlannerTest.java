@@ -106,6 +106,7 @@ final class ApplicationPlannerTest {
                                 null,
                                 null,
                                 List.of(),
+                                null,
                                 null);
                 search.learn(
                         search.delta(new Observation(result, "", "", 1, 0, Map.of(), measured)));

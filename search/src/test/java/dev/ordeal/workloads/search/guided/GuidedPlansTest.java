@@ -90,7 +90,7 @@ final class GuidedPlansTest {
                         "kill",
                         "pause",
                         "power",
-                        "starve",
+                        "fail",
                         "network",
                         "chore")
                 .doesNotContain("clock");
@@ -284,9 +284,9 @@ final class GuidedPlansTest {
 
         assertThat(
                         ShardFile.read(
-                                Files.writeString(file, json.replace("\"formatVersion\":2,", ""))))
+                                Files.writeString(file, json.replace("\"formatVersion\":3,", ""))))
                 .isEqualTo(shard);
-        Files.writeString(file, json.replace("\"formatVersion\":2", "\"formatVersion\":3"));
+        Files.writeString(file, json.replace("\"formatVersion\":3", "\"formatVersion\":4"));
         assertThatThrownBy(() -> ShardFile.read(file)).hasMessageContaining("a newer Ordeal");
     }
 
@@ -343,6 +343,7 @@ final class GuidedPlansTest {
                         null,
                         List.of("kill all", "partition one"),
                         List.of(),
+                        null,
                         null);
         search.learn(
                 search.delta(new Observation(ExitCode.VALID, "", "", 1, 0, Map.of(), measured)));

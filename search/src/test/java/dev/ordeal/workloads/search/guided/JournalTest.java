@@ -133,9 +133,10 @@ final class JournalTest {
                         new Corpus.Entry(
                                 new Feature(Feature.Kind.PAIR, "log a > b", "log c > d"),
                                 5,
-                                new Planner(space()).draw(0))));
+                                new GuidedPlans(space()).planner.draw(0))));
         Path file = directory.resolve("corpus.json.gz");
-        CorpusFile.write(file, corpus, EarlierSearches.NONE, ProgramFingerprints.NONE, space());
+        CorpusFile.write(
+                file, corpus, EarlierSearches.NONE, ProgramFingerprints.NONE, List.of(), space());
 
         Corpus next = new Corpus();
         assertThat(CorpusFile.load(file, next, space())).endsWith("1 plan");

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,7 @@ final class RoundPlannerTest {
         Measurements measured =
                 new Measurements(
                         1, 1, 1, List.of(), List.of(), List.of(), null, cost, null, null, null,
-                        null, List.of(), null);
+                        null, List.of(), null, null);
         List<Scenario> plans = new ArrayList<>();
         while (plans.size() < count) {
             Scenario plan = search.plan(search.tries());
@@ -76,19 +77,26 @@ final class RoundPlannerTest {
     }
 
     @Test
-    void triesWithoutRestartsAlternateWithThoseThatHaveABudget() {
-        List<Scenario> plans = tries(42, EXPENSIVE, Space.Part.NODES, Space.Part.KEYS);
-        for (int index = 6; index < 42; index += 4) {
-            assertThat(plans.get(index).laterRounds()).hasSize(7);
-            assertThat(restarts(plans.get(index))).isZero();
-            assertThat(restarts(plans.get(index + 2))).isBetween(1L, 24L);
-        }
-        assertThat(plans.get(7).laterRounds()).isEmpty();
+    void mostTriesHaveRoundsAndABudgetOfRestartsOrNone() {
+        List<Scenario> plans = tries(60, EXPENSIVE, Space.Part.NODES, Space.Part.KEYS);
+        List<Scenario> withRounds =
+                IntStream.range(1, plans.size())
+                        .filter(index -> index % 6 != 1) // These may be kept plans with new tails.
+                        .mapToObj(plans::get)
+                        .filter(plan -> plan.laterRounds().size() > 1)
+                        .toList();
+
+        assertThat(plans.subList(0, 3)).allMatch(plan -> plan.laterRounds().isEmpty());
+        assertThat(withRounds)
+                .hasSizeBetween(25, 48)
+                .allMatch(plan -> restarts(plan) <= 30)
+                .anyMatch(plan -> restarts(plan) == 0)
+                .anyMatch(plan -> restarts(plan) > 10);
     }
 
     @Test
     void eachRoundHasItsOwnKeysAndIsStoredInThePlan() {
-        Scenario plan = tries(7, EXPENSIVE, Space.Part.NODES).getLast();
+        Scenario plan = tries(5, EXPENSIVE, Space.Part.NODES).getLast();
         Map<String, Set<Long>> roundsByKey = new HashMap<>();
         plan.plan()
                 .arrivals()
@@ -104,7 +112,7 @@ final class RoundPlannerTest {
                                                 .count()));
 
         assertThat(roundsByKey.values())
-                .hasSizeGreaterThan(7)
+                .hasSizeGreaterThan(6)
                 .allMatch(rounds -> rounds.size() == 1);
         assertThat(plan.plan().finalReads())
                 .extracting(read -> read.key())
@@ -123,7 +131,7 @@ final class RoundPlannerTest {
 
         assertThat(budget.spend(List.of(tried, pause, blackout, untried), 3))
                 .containsExactly(pause, blackout, untried);
-        assertThat(budget.isSpent()).isTrue();
+        assertThat(budget.spend(List.of(tried), 3)).isEmpty();
     }
 
     private static Strike at(String event, String fault) {
