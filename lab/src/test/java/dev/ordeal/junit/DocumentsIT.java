@@ -319,8 +319,7 @@ final class DocumentsIT {
         List<Block> shown = section(readme, "Your own Raft");
 
         assertThat(readme.lines()).hasSizeLessThanOrEqualTo(150);
-        assertThat(Files.readAllLines(DOCS.resolve("your-raft.md")))
-                .containsAll(shown.getFirst().text().lines().toList());
+        assertShows(Files.readString(DOCS.resolve("your-raft.md")), shown.getFirst().text());
         assertThat(DOCS.resolve("jepsen-in-java.md")).content().contains(shown.getLast().text());
     }
 

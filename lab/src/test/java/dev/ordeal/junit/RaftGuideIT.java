@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.ordeal.nemesis.jvm.LinuxCluster;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,29 +20,31 @@ final class RaftGuideIT {
     @Timeout(1200)
     void theStoreLosesAWriteUntilTheWrongLineIsDeleted(@TempDir Path folder) throws Exception {
         assumeTrue(LinuxCluster.whyNot().isEmpty(), "no virtual time here");
-        List<Block> blocks = Block.of("your-raft.md");
 
-        PageShell.withOrdeal(folder).carryOut(blocks);
-
-        String shown =
-                blocks.stream()
-                        .filter(block -> block.language().equals("yaml") && block.file().isEmpty())
-                        .map(Block::text)
-                        .collect(Collectors.joining());
-        assertThat(folder.resolve("raft/ordeal.yaml")).content().endsWith(shown);
+        PageShell.withOrdeal(folder).carryOut(Block.of("your-raft.md"));
     }
 
     @Test
     @Tag("landing")
-    void theWrongLinesAreInTheExample() throws IOException {
-        Path store =
+    void theGuideQuotesTheFilesOfTheExample() throws IOException {
+        Path example =
                 Path.of(
                         System.getProperty("ordeal.home"),
-                        "cli/src/main/resources/dev/ordeal/workloads/cli/init/raft/image/store.go");
+                        "cli/src/main/resources/dev/ordeal/workloads/cli/init/raft");
 
-        assertThat(Block.of("your-raft.md"))
-                .filteredOn(block -> block.language().equals("go"))
-                .singleElement()
-                .satisfies(block -> assertThat(store).content().contains(block.text()));
+        assertThat(example.resolve("ordeal.yaml")).content().endsWith(joinBlocks("yaml"));
+        assertThat(example.resolve("image/store.go")).content().contains(joinBlocks("go"));
+    }
+
+    /// The text of the guide's blocks in this language, except for the files that the reader is to write.
+    private static String joinBlocks(String language) throws IOException {
+        String text =
+                Block.of("your-raft.md").stream()
+                        .filter(block ->
+                                block.language().equals(language) && block.file().isEmpty())
+                        .map(Block::text)
+                        .collect(Collectors.joining());
+        assertThat(text).isNotEmpty();
+        return text;
     }
 }
