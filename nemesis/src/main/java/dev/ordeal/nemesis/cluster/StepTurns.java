@@ -85,6 +85,15 @@ final class StepTurns {
 
     /// Returns the turn that can begin now, and notes that it has; null if there is none.
     private @Nullable CompletableFuture<Void> takeNextTurn() {
+        // A fault is lifted only with its last strike. If that one waited for steps, which wait for
+        // the fault, neither would ever end.
+        for (Waiting strike : waiting) {
+            if (inForce.containsKey(strike.injection)) {
+                waiting.remove(strike);
+                inForce.put(strike.injection, strike);
+                return strike.turn;
+            }
+        }
         CompletableFuture<Void> undo = undoTurn;
         if (undo != null) {
             if (!inForce.isEmpty()) {

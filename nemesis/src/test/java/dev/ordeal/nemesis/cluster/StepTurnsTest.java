@@ -49,6 +49,21 @@ final class StepTurnsTest {
     }
 
     @Test
+    void aStrikeThatRepeatsAFaultInForceDoesNotWaitForSteps() {
+        assertThat(turns.awaitTurnToInject(FAILOVER)).isDone();
+        CompletableFuture<Void> first = strike(PAUSE);
+        turns.endSteps();
+        assertThat(first).isDone();
+        CompletableFuture<Void> undo = turns.awaitTurnToUndo();
+
+        assertThat(strike(PAUSE)).isDone();
+        assertThat(strike(KILL)).isNotDone();
+        assertThat(undo).isNotDone();
+        heal(PAUSE);
+        assertThat(undo).isDone();
+    }
+
+    @Test
     void anUndoComesBeforeTheNextDefinedFault() {
         assertThat(turns.awaitTurnToInject(FAILOVER)).isDone();
         turns.endSteps();
