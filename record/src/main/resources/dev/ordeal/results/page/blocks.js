@@ -64,8 +64,8 @@ const blocks = (() => {
   }
 
   // ---------------------------------------------------------------- commands and files
-  /** The parts of a command line. A browser would break a line after the hyphens of an option, so each option is one box. */
-  const commandParts = (text) => text.split(/(--[\w-]+)/).map((part, i) => (i % 2 ? el("span", { class: "option" }, part) : part));
+  /** The parts of a command line. A browser would break a line after the hyphens of an option, so each option and its value are one box. */
+  const commandParts = (text) => text.split(/(--[\w-]+(?: [^-\s]\S*)?)/).map((part, i) => (i % 2 ? el("span", { class: "option" }, part) : part));
   function command(text) {
     const line = el("pre", {}, commandParts(text)), copy = el("button", { type: "button" }, "Copy");
     copy.addEventListener("click", () => {

@@ -226,7 +226,7 @@ const page = (() => {
     return [s.fault, s.where, s.skipped ? "skipped: " + s.skipped : "in force " + at(s.from) + " to " + at(s.to) + " (" + span(s.to - s.from) + ")",
       s.effective === true ? "took effect, as probed" : s.effective === false ? "had no effect when probed" : "its effect was not probed", ...s.evidence.slice(0, 3)];
   }
-  const LABEL_WIDTH = 190; // of "✕ evidence 10 and 15 more"
+  const LABEL_CHARACTER_WIDTH = 7.5, LABEL_WIDTH = "✕ evidence 10 and 15 more".length * LABEL_CHARACTER_WIDTH;
   function violations(target, x, height) {
     const marks = evidence.filter((one) => one.from !== null && one.finding.state === "violated")
       .map((one) => ({ px: x(one.to), first: one.number, others: 0 }))
@@ -236,14 +236,14 @@ const page = (() => {
     for (const m of marks) {
       target.append(svg("line", { x1: m.px, x2: m.px, y1: 13, y2: height, stroke: color("violated"), "stroke-width": 1.5, "stroke-dasharray": "5 3" }));
       const before = labels[labels.length - 1];
-      // Overlapping labels are merged. One near the right edge extends to the left, so it needs twice the distance.
+      // Overlapping labels are merged. One near the right edge is moved to the left, so it needs twice the distance.
       if (before && m.px - before.px < (m.px > x.right - LABEL_WIDTH ? 2 : 1) * LABEL_WIDTH) { before.first = Math.min(before.first, m.first); before.others++; }
       else labels.push(m);
     }
     for (const m of labels) {
-      const late = m.px > x.right - LABEL_WIDTH;
-      target.append(svg("text", { x: m.px + (late ? -4 : 4), y: 12, "font-size": 11.5, "font-weight": 700, "text-anchor": late ? "end" : "start", style: "fill:" + color("violated") },
-        "✕ evidence " + m.first + (m.others ? " and " + m.others + " more" : "")));
+      const text = "✕ evidence " + m.first + (m.others ? " and " + m.others + " more" : "");
+      const left = Math.max(x.left, Math.min(m.px + 4, x.right - text.length * LABEL_CHARACTER_WIDTH));
+      target.append(svg("text", { x: left, y: 12, "font-size": 11.5, "font-weight": 700, style: "fill:" + color("violated") }, text));
     }
   }
   function axis(target, x, y, height) {
