@@ -1,5 +1,6 @@
 name: my-etcd
 nodes: 3
+inherit: none
 ports: {client: 2379, peer: 2380}
 start:
   - etcd
@@ -26,8 +27,9 @@ faults:
     at: follower
     do:
       - {http: POST /v3/maintenance/status, body: {}, keep: {member: /header/member_id}, retry: 30s}
-      - {at: leader, http: POST /v3/cluster/member/remove, body: {ID: "{member}"}, ok: [200, 404], retry: 30s}
+      - {at: leader, http: POST /v3/cluster/member/remove, body: {ID: "{member}"}, ok: [200, 404], timeout: 5s, retry: 30s}
       - wipe
     undo:
-      - {at: leader, http: POST /v3/cluster/member/add, body: {peerURLs: ["http://{target:peer}"]}, retry: 30s}
+      - {at: leader, http: POST /v3/cluster/member/add, body: {peerURLs: ["http://{target:peer}"]}, ok: [200, 4xx already exists], timeout: 5s, retry: 30s}
+      - {at: others, http: POST /v3/kv/range, body: {key: AA==}, timeout: 5s, retry: 30s}  # Until all know the new member.
       - start: [--initial-cluster-state=existing]

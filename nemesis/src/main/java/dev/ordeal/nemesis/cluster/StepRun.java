@@ -298,13 +298,14 @@ final class StepRun {
     private static String runWithRetries(FaultStep step, FaultStep.Run run, StepScope scope)
             throws IOException, InterruptedException {
         long deadline = System.nanoTime() + step.retry().toNanos();
-        while (true) {
+        // The first attempt alone may take all that time.
+        for (boolean mustRepeat = step.retry().isPositive(); ; mustRepeat = false) {
             try {
                 return run.work().run(scope);
             } catch (InterruptedException | ClusterException e) {
                 throw e;
             } catch (Exception | AssertionError e) {
-                if (System.nanoTime() >= deadline) {
+                if (!mustRepeat && System.nanoTime() >= deadline) {
                     throw new IOException("at " + scope.node() + ", " + explain(e), e);
                 }
             }
