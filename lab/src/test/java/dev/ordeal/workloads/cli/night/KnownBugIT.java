@@ -48,7 +48,7 @@ final class KnownBugIT {
                                     SOURCES + "/" + program + ".c"),
                             folder);
         }
-        assertThat(night("2026-12-01", "local-read", "faults: partition, runs: 1, shrink: 1m"))
+        assertThat(night("2026-12-01", "local-read", "faults: partition, runs: 12, shrink: 1m"))
                 .containsPattern("NEW .*stale read, needs a delay");
 
         assertThat(
