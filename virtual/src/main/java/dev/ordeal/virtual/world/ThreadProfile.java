@@ -52,7 +52,7 @@ public final class ThreadProfile {
     }
 
     /// Counts a turn, and returns whether its CPU time is to be measured.
-    public boolean selectTurn() {
+    public boolean shouldSampleNextTurn() {
         return ++turns % TURNS_PER_SAMPLE == 0;
     }
 

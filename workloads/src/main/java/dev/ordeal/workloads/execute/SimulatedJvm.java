@@ -53,7 +53,7 @@ final class SimulatedJvm implements AutoCloseable {
 
     private static final long PLAIN_NANOS = 45_000_000_000L;
 
-    /// Fewer runs are long ones, and need twice that time to show that a search goes on.
+    /// A JVM that has made fewer runs than this gets the second compiler only after twice that time, because its search may end soon.
     private static final int MANY_RUNS = 20;
 
     /// With which a JVM ends that has no memory left.

@@ -81,9 +81,9 @@ final class Rounds {
         return lifted;
     }
 
-    /// As [#run], but each strike is a round of its own, which [ends at the failover][FailoverStrikes].
+    /// As [#run], but each strike is a round of its own, which [ends at the failover][StrikesUntilFailover].
     CompletableFuture<Void> runUntilFailovers(RecoveryWait answers) {
-        return new FailoverStrikes(
+        return new StrikesUntilFailover(
                         load,
                         answers,
                         (strike, over) -> {

@@ -599,7 +599,8 @@ final class Strikes {
     }
 
     private CompletableFuture<ProbeResult> probeLifted(Injection injection) {
-        // Steps were undone for each strike, also if the next one is already waiting.
+        // Each strike undoes its own steps, even if the next strike of that fault is already
+        // waiting.
         return holders.containsKey(injection) && (simulated || !injection.hasSteps())
                 ? completedFuture(new ProbeResult(true, "another strike still has the same effect"))
                 : cluster.probe(injection, false);

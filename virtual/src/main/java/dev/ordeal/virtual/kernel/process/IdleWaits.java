@@ -23,7 +23,8 @@ final class IdleWaits {
     /// A thread is idle after this many timeouts in a row without work.
     private static final int TIMEOUTS_UNTIL_IDLE = 2;
 
-    /// The search keeps the slack so small that heartbeats are fewer than this many slacks apart.
+    /// A thread is long idle after this many slacks without timed work. The search derives the slack from the time of a failover, so
+    /// that this is longer than the usual interval between heartbeats.
     private static final int SLACKS_OF_LONG_IDLENESS = 25;
 
     private final LinuxThread thread;
@@ -114,18 +115,15 @@ final class IdleWaits {
         return operation == FUTEX_WAIT || operation == FUTEX_WAIT_BITSET;
     }
 
-    /// Takes the beginning of a wait, and returns by how much it times out late.
-    ///
-    /// @param waitNanos how long the thread asks to wait at most
-    long beginWait(long waitNanos) {
+    /// Takes the beginning of a wait.
+    void noteWait() {
         Program program = thread.process.program;
         if (!program.isWatched) {
-            return 0; // Clients and commands are not what a run tests.
+            return; // Clients and commands are not what a run tests.
         }
         long nowNanos = program.nanos();
-        long slackNanos = program.idleSlackNanos();
         if (didLastWaitTimeOut) {
-            countTick(nowNanos, slackNanos);
+            countTick(nowNanos, program.idleSlackNanos());
         }
         if (didLastWaitTimeOut && !hasWorkedSinceWait) {
             findHabit().countIdleCalls(countedCalls);
@@ -138,12 +136,21 @@ final class IdleWaits {
         countedCalls = 0;
         hasWorkedSinceWait = false;
         didLastWaitTimeOut = false;
+    }
+
+    /// Computes by how much the wait that has just begun times out late.
+    ///
+    /// @param waitNanos how long the thread asks to wait at most
+    long computeLatenessNanos(long waitNanos) {
+        Program program = thread.process.program;
         boolean mayBeLate =
                 waitNanos <= LONGEST_SHORT_WAIT_NANOS
                         && idleTimeouts >= TIMEOUTS_UNTIL_IDLE
                         && findHabit().onlyPolls();
         // The delay grows with the idle time, so that work which comes often is noticed soon.
-        return mayBeLate ? Math.min(slackNanos, 2 * (nowNanos - idleSinceNanos)) : 0;
+        return mayBeLate
+                ? Math.min(program.idleSlackNanos(), 2 * (program.nanos() - idleSinceNanos))
+                : 0;
     }
 
     private void countTick(long nowNanos, long slackNanos) {

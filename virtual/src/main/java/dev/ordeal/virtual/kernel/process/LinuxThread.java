@@ -128,7 +128,7 @@ public final class LinuxThread extends Strand {
         queued = false;
         if (!over) {
             countedUntil = process.program.nanos();
-            if (profile().selectTurn()) {
+            if (profile().shouldSampleNextTurn()) {
                 takeMeasuredTurn();
             } else {
                 process.program.timeSlice().take(this);
@@ -391,7 +391,11 @@ public final class LinuxThread extends Strand {
             waited = true;
             process.sysmon.onBlocked(this);
             long nowNanos = process.program.nanos();
-            long lateNanos = waitsForDisk ? 0 : idleWaits.beginWait(deadline - nowNanos);
+            long lateNanos = 0;
+            if (!waitsForDisk) {
+                idleWaits.noteWait();
+                lateNanos = idleWaits.computeLatenessNanos(deadline - nowNanos);
+            }
             if (deadline != NEVER) {
                 long mine = callsMade;
                 ProgramTimers.Counter timer =

@@ -11,7 +11,7 @@ import java.util.function.BiFunction;
 /// the other, each until the other nodes have served for a moment. Its planned length is only a limit.
 ///
 /// @param factory makes the [Strikes] for one strike, which is lifted when the future completes
-record FailoverStrikes(
+record StrikesUntilFailover(
         LoadTime load,
         RecoveryWait answers,
         BiFunction<Strike, CompletableFuture<Void>, Strikes> factory) {
