@@ -126,9 +126,9 @@ final class ExploreIT {
                         .replace("\"{data}\"", "\"{data}\", \"{peers:{id}}\""));
         beforeListening("if 'n2' not in sys.argv[3]: print('panic: alone', flush=True)");
 
-        explore(1, "--tries 2 --faults none --shrink 0s --ignore linearizable\\ register");
+        explore(1, "--tries 30 --faults none --shrink 0s --ignore linearizable\\ register");
 
-        assertThat(out.toString()).contains("VIOLATED: try 1", "panic: alone");
+        assertThat(out.toString()).containsPattern("VIOLATED: try \\d+: .*panic: alone");
     }
 
     @Test
@@ -196,6 +196,36 @@ final class ExploreIT {
 
         assertThat(out.toString())
                 .containsPattern("a try without a record +2 +\\d+\\.\\d\\d +\\d+ %");
+    }
+
+    @Test
+    void theBenchmarkDividesTheCpuOfTries() throws IOException {
+        ExploredStore.in(directory, CORRECT);
+
+        ordeal(0, "bench virtual register --system DIR/ordeal.yaml --tries 3");
+
+        assertThat(out.toString())
+                .contains("starts", "idle threads", "supervisor")
+                .containsPattern("surveys +1 +\\d+\\.\\d( +\\d+ %){5}")
+                .containsPattern("other tries +2 +\\d+\\.\\d( +\\d+ %){5}");
+    }
+
+    @Test
+    void aNightKeepsTheSurveysUntilTheProgramChanges() throws IOException {
+        Path system = ExploredStore.in(directory, CORRECT);
+        Files.writeString(
+                directory.resolve("suite.yaml"),
+                "budget: 8m\ncampaigns: {search: {explore: register, system: %s, rate: 20, faults: kill, runs: 7}}\n"
+                        .formatted(system));
+        String kept = "the surveys of the last search still hold";
+
+        ordeal(0, "nightly DIR/suite.yaml --date 2027-01-01");
+        assertThat(out.toString()).doesNotContain(kept);
+        ordeal(0, "nightly DIR/suite.yaml --date 2027-01-02");
+        beforeListening("changed = True");
+        ordeal(0, "nightly DIR/suite.yaml --date 2027-01-03");
+
+        assertThat(out.toString()).containsOnlyOnce(kept);
     }
 
     @Test

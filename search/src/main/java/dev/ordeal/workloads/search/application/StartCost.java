@@ -25,9 +25,9 @@ public record StartCost(long callsOfStart, long callsPerSecond, List<String> cra
     /// A starting program loads and compiles code between its calls. In ZooKeeper, one costs as much CPU as about ten of the load.
     private static final long WEIGHT_OF_CALL_IN_START = 10;
 
-    /// How many virtual seconds of load cost as much as the start.
-    public long inSecondsOfLoad() {
-        return WEIGHT_OF_CALL_IN_START * callsOfStart / Math.max(1, callsPerSecond);
+    /// How many calls of the load cost as much as the start.
+    public long inCallsOfLoad() {
+        return WEIGHT_OF_CALL_IN_START * callsOfStart;
     }
 
     /// Empty if its nodes start cheaply.

@@ -16,11 +16,13 @@ import java.util.Optional;
 ///
 /// @param strikeNanos the times of the load at which its faults began
 /// @param leaderChanges how often the system has named another leader or term, or none, since the load began
+/// @param electionNanos the time from its first fault until the system named another leader; 0 if it never did
 /// @param threads the calls of the nodes after their starts
 /// @param virtualSeconds the time in which those calls were made
 public record SurveyFacts(
         List<Long> strikeNanos,
         long leaderChanges,
+        long electionNanos,
         ThreadProfile.Calls threads,
         long virtualSeconds)
         implements Serializable {
@@ -40,7 +42,31 @@ public record SurveyFacts(
                         history.nemesis(NemesisEvent.LeaderSeen.class)
                                 .filter(seen -> seen.timeNanos() > loadNanos)
                                 .count(),
+                        measureElection(history),
                         outcome.trace().threads().calls(),
                         Math.max(1, history.endNanos() / Window.SECOND)));
+    }
+
+    private static long measureElection(History history) {
+        NemesisEvent.FaultInjected first =
+                history.nemesis(NemesisEvent.FaultInjected.class).findFirst().orElse(null);
+        if (first == null || !first.fault().variant().equals("leader")) {
+            return 0;
+        }
+        String former =
+                history.nemesis(NemesisEvent.LeaderSeen.class)
+                        .filter(seen ->
+                                seen.timeNanos() <= first.timeNanos() && seen.leader() != null)
+                        .reduce((earlier, later) -> later)
+                        .map(NemesisEvent.LeaderSeen::leader)
+                        .orElse("");
+        return history.nemesis(NemesisEvent.LeaderSeen.class)
+                .filter(seen ->
+                        seen.timeNanos() > first.timeNanos()
+                                && seen.leader() != null
+                                && !former.equals(seen.leader()))
+                .mapToLong(seen -> seen.timeNanos() - first.timeNanos())
+                .findFirst()
+                .orElse(0);
     }
 }

@@ -108,7 +108,7 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
                 continue;
             }
             List<Event> signs = Stream.concat(line.stream(), rename.stream()).toList();
-            List<String> ofThis = listKindsUntilLast(signs, messages, work);
+            List<String> ofThis = listEventKindsOfTransfer(signs, messages, work);
             kinds = ofThis.size() > kinds.size() ? ofThis : kinds;
         }
         if (kinds.isEmpty()) {
@@ -261,7 +261,7 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
     }
 
     /// The kinds of the messages and of the receiver's work, up to the last sign of the transfer.
-    private static List<String> listKindsUntilLast(
+    private static List<String> listEventKindsOfTransfer(
             List<Event> signs, List<Event> messages, List<Event> work) {
         long to = signs.stream().mapToLong(Event::nanos).max().orElseThrow();
         return listKinds(

@@ -32,16 +32,14 @@ import java.util.regex.Pattern;
 /// events that earlier transfers have shown.
 final class CatchUpPlanner {
 
-    /// One of this many tries is such a try. Their numbers are odd, because the even ones may have [rounds][RoundPlanner].
+    /// One of this many tries is such a try. It costs about twice as much as the others.
     private static final int INTERVAL = 6;
-
-    private static final int INTERVAL_WITH_TRANSFERS = 4;
 
     /// After this many such tries without a transfer, the search has them a quarter as often.
     private static final int PATIENT_TRIES = 8;
 
     /// The highest rate of operations, per time of an election.
-    private static final int MAX_WRITES_IN_ELECTION = 150;
+    private static final int MAX_WRITES_PER_ELECTION_TIME = 150;
 
     private static final int MAX_KEPT_TRANSFERS = 16;
 
@@ -60,12 +58,12 @@ final class CatchUpPlanner {
     private final TestedSystem system;
 
     /// What has shown a transfer, from the weakest sign to the strongest.
-    private enum Sign {
+    private enum TransferEvidence {
         NONE,
         TRAFFIC,
         LOG;
 
-        static Sign of(Transfers seen) {
+        static TransferEvidence of(Transfers seen) {
             if (seen.logged() > 0) {
                 return LOG;
             }
@@ -80,7 +78,7 @@ final class CatchUpPlanner {
     /// one with it, so that it settles where about three tries in four have one.
     private double leastWrites = 200;
 
-    private Sign strongest = Sign.NONE;
+    private TransferEvidence strongest = TransferEvidence.NONE;
     private int learnedTries;
 
     CatchUpPlanner(Space space, Swarm swarm, StateSizes sizes, EventCatalog events) {
@@ -92,14 +90,14 @@ final class CatchUpPlanner {
 
     /// Takes a try of the generation that is over.
     ///
-    /// @param wasPlannedHere whether [#draw] has drawn that try
-    void learn(int index, boolean wasPlannedHere, Transfers seen) {
+    /// @param wasCatchUpTry whether [#draw] has drawn that try
+    void learn(int index, boolean wasCatchUpTry, Transfers seen) {
         learnedTries = index + 1;
-        Sign sign = Sign.of(seen);
-        if (wasPlannedHere) {
-            double factor = sign == Sign.NONE ? 1.35 : 0.9;
+        TransferEvidence sign = TransferEvidence.of(seen);
+        if (wasCatchUpTry) {
+            double factor = sign == TransferEvidence.NONE ? 1.35 : 0.9;
             leastWrites = Math.clamp(factor * leastWrites, MIN_WRITES, MAX_WRITES);
-        } else if (sign != Sign.LOG) {
+        } else if (sign != TransferEvidence.LOG) {
             return; // With faults at all nodes, much else looks like a transfer.
         }
         if (sign.compareTo(strongest) > 0) {
@@ -115,10 +113,9 @@ final class CatchUpPlanner {
     }
 
     boolean plans(int index, Space space) {
-        int interval = INTERVAL_WITH_TRANSFERS;
-        if (strongest == Sign.NONE) {
-            interval = learnedTries > PATIENT_TRIES * INTERVAL ? 4 * INTERVAL : INTERVAL;
-        }
+        boolean isHopeless =
+                strongest == TransferEvidence.NONE && learnedTries > PATIENT_TRIES * INTERVAL;
+        int interval = isHopeless ? 4 * INTERVAL : INTERVAL;
         return index % interval == interval - 1 && isPossibleIn(space);
     }
 
@@ -143,7 +140,7 @@ final class CatchUpPlanner {
         long absenceNanos =
                 Math.max(
                         rng.logBetween(2 * electionNanos, 6 * electionNanos),
-                        writes * electionNanos / MAX_WRITES_IN_ELECTION);
+                        writes * electionNanos / MAX_WRITES_PER_ELECTION_TIME);
         long needed = absenceNanos + rng.logBetween(3 * electionNanos, 8 * electionNanos);
         long leads = needed + rng.between(3 * electionNanos, 5 * electionNanos);
         Takeover times =
@@ -153,7 +150,7 @@ final class CatchUpPlanner {
                         leads,
                         leads + rng.between(3 * electionNanos, 5 * electionNanos));
         long earlierAbsence =
-                strongest != Sign.NONE && rng.percent(Weights.CATCH_UP_TWICE_PERCENT)
+                strongest != TransferEvidence.NONE && rng.percent(Weights.CATCH_UP_TWICE_PERCENT)
                         ? absenceNanos + 4 * electionNanos
                         : 0;
         long startNanos = electionNanos + earlierAbsence;
@@ -170,7 +167,9 @@ final class CatchUpPlanner {
         Timing timing =
                 drawn.withSpeeds(
                         Math.min(drawn.latencyNanos(), electionNanos / 40),
-                        Math.min(drawn.syncNanos(), electionNanos / (4 * MAX_WRITES_IN_ELECTION)));
+                        Math.min(
+                                drawn.syncNanos(),
+                                electionNanos / (4 * MAX_WRITES_PER_ELECTION_TIME)));
         load = load.withTiming(timing);
         long endNanos = startNanos + times.end();
         Window window =

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /// `ordeal explore` as a library: runs [GuidedPlans] in a [Search], writes the [Journal], and triages violations. It prints nothing.
@@ -79,6 +80,10 @@ public final class Exploration {
     private final Set<String> announcedAnomalies = new HashSet<>();
 
     private final Set<String> checksThatWarned = new HashSet<>();
+
+    /// A violated try cancels earlier ones only once. It runs again after them, and could otherwise keep them from ever finishing.
+    private final Set<Long> triesThatCancelled = ConcurrentHashMap.newKeySet();
+
     private final Cancellation interrupt = new Cancellation();
     private final BudgetEstimate estimate = new BudgetEstimate();
     private long lastNewNanos = System.nanoTime();
@@ -240,7 +245,8 @@ public final class Exploration {
                     @Override
                     public void preview(long index, TryResult result) {
                         if (plans.planner.sizes.findTrial(Math.toIntExact(index)).isEmpty()
-                                && result.bugs().stream().anyMatch(triage.seenBugs::needsTriage)) {
+                                && result.bugs().stream().anyMatch(triage.seenBugs::needsTriage)
+                                && triesThatCancelled.add(index)) {
                             ofTries.cancelAfter(WAIT_FOR_OTHER_TRIES);
                         }
                     }
@@ -387,7 +393,7 @@ public final class Exploration {
         Observation seen = plans.inViewOfSurvey(index, observed);
         boolean rulesOutSize = plans.isOptionalSurvey(index) && result.didNotStart();
         if (seen.result() == ExitCode.FAILED
-                && (index == 0 || plans.mustRun(index))
+                && (index == 0 || plans.endsSearchIfItFails(index))
                 && !rulesOutSize) {
             failWithLogs(index, seen);
         }

@@ -36,10 +36,11 @@ public final class FirstViolation {
                         result -> {
                             Observation seen =
                                     plans.inViewOfSurvey(plans.tries(), result.observation());
-                            if (plans.mustRun(plans.tries()) && seen.result() == ExitCode.FAILED) {
+                            if (plans.endsSearchIfItFails(plans.tries())
+                                    && seen.result() == ExitCode.FAILED) {
                                 throw new ClusterException(seen.sentence());
                             }
-                            plans.learn(plans.delta(plans.excuseIfOptional(seen)));
+                            plans.learn(plans.delta(plans.excuseUnsupportedNodeCount(seen)));
                             syscalls.addAndGet(result.syscalls().total());
                             isFound.set(
                                     seen.result() == ExitCode.VIOLATED

@@ -121,7 +121,7 @@ final class GuidedPlans implements PlanSource {
     }
 
     /// Whether the search cannot go on if this try fails to run, because no try has shown yet that the system runs at all.
-    boolean mustRun(int index) {
+    boolean endsSearchIfItFails(int index) {
         return (index == 0 || isFailoverSurvey(index)) && !isOptionalSurvey(index);
     }
 
@@ -131,7 +131,7 @@ final class GuidedPlans implements PlanSource {
     }
 
     /// Takes what the next try has shown. If that is an optional survey and has failed to run, it only rules out its number of nodes.
-    Observation excuseIfOptional(Observation seen) {
+    Observation excuseUnsupportedNodeCount(Observation seen) {
         return isOptionalSurvey(tries) && seen.result() == ExitCode.FAILED
                 ? seen.excused(HarmlessCause.UNSUPPORTED_SIZE)
                 : seen;

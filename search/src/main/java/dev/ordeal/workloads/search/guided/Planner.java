@@ -187,7 +187,8 @@ final class Planner {
     /// What a try runs: its [drawn][#draw] plan, with an upgrade if the search has an old version.
     Scenario plan(int index) {
         Candidate drawn = draw(index);
-        boolean isSurvey = application == null ? index == 0 : application.isSurvey(index);
+        boolean isSurvey =
+                application == null ? index < firstDrawnTry() : application.isSurvey(index);
         return UpgradePlans.of(space)
                 .map(upgrades ->
                         isSurvey

@@ -16,10 +16,12 @@ import dev.ordeal.workloads.search.strategy.RestartBudget;
 import dev.ordeal.workloads.search.strategy.Weights;
 import dev.ordeal.workloads.search.strategy.Window;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Draws tries with several rounds of faults, for replicated systems whose start is expensive. Five of six tries have rounds, and a few of
 /// those restart no node. The other tries stay short, because they vary the settings, and test first starts and empty logs.
@@ -29,10 +31,13 @@ final class RoundPlanner {
 
     private static final int TRIES_PER_SHORT_ONE = 6;
 
-    private static final int MAX_ROUNDS = 7;
+    private static final int MAX_ROUNDS = 10;
 
     /// The load of a try may cost as much as this many first starts. A longer try would save little, and take too long to shrink.
     private static final int STARTS_PER_LOAD = 8;
+
+    /// The load of a try makes about this many calls at most, so that a violation can be repeated within a minute.
+    private static final long MAX_CALLS_OF_LOAD = 800_000;
 
     /// Of planned restarts, of which many wait for an event that never comes.
     private static final int RESTARTS_PER_NODE = 10;
@@ -42,8 +47,11 @@ final class RoundPlanner {
     private final EventCatalog events;
     private final Set<String> triedCrashPoints = new HashSet<>();
 
-    /// The longest load that the survey's start justifies; 0 if the start is cheap.
-    private long maxLoadNanos;
+    /// That of the survey; null if the start is cheap.
+    private @Nullable StartCost start;
+
+    /// The calls in a virtual second of each try so far, in ascending order.
+    private final List<Long> callRates = new ArrayList<>();
 
     RoundPlanner(Space space, Swarm swarm, EventCatalog events) {
         this.space = space;
@@ -52,16 +60,29 @@ final class RoundPlanner {
     }
 
     void learnSurvey(StartCost cost) {
-        maxLoadNanos = STARTS_PER_LOAD * cost.inSecondsOfLoad() * Window.SECOND;
+        start = cost;
+        callRates.clear();
+        callRates.add(cost.callsPerSecond());
     }
 
     /// Takes a try of the generation that is over.
     void learn(StartCost cost) {
         triedCrashPoints.addAll(cost.crashPoints());
+        callRates.add(cost.callsPerSecond());
+        Collections.sort(callRates);
     }
 
     boolean isStartExpensive() {
-        return maxLoadNanos > 0;
+        return start != null;
+    }
+
+    /// The longest load that the price of the start justifies, at the median rate of calls.
+    private long computeMaxLoadNanos() {
+        long calls =
+                Math.min(
+                        MAX_CALLS_OF_LOAD,
+                        STARTS_PER_LOAD * Objects.requireNonNull(start).inCallsOfLoad());
+        return calls * Window.SECOND / Math.max(1, callRates.get((callRates.size() - 1) / 2));
     }
 
     /// @param index counted from the first try with drawn faults
@@ -87,6 +108,7 @@ final class RoundPlanner {
         List<Candidate> rounds = new ArrayList<>();
         List<Window> windows = new ArrayList<>();
         List<Strike> strikes = new ArrayList<>();
+        long maxLoadNanos = computeMaxLoadNanos();
         long fromNanos = 0;
         do {
             Candidate round = swarm.drawRound(nodes, electionNanos, rng);
@@ -111,9 +133,16 @@ final class RoundPlanner {
     }
 
     private static List<Strike> drawStrikes(Window window) {
+        // A restart costs about the same in all such systems, but the time of a strike costs more
+        // the slower their elections are.
+        int crashPercent =
+                Math.clamp(
+                        3 * window.electionNanos() / Window.SECOND,
+                        Weights.ROUND_MIN_CRASH_PERCENT,
+                        Weights.ROUND_MAX_CRASH_PERCENT);
         List<Strike> quick =
-                window.rng().percent(Weights.QUICK_SUCCESSION_PERCENT)
-                        ? QuickSuccession.drawStrikes(window)
+                window.rng().percent(Weights.QUICK_ROUNDS_PERCENT)
+                        ? new QuickSuccession(crashPercent).strikes(window)
                         : List.of();
         return quick.isEmpty() ? FaultStrategy.drawSome(window) : quick;
     }

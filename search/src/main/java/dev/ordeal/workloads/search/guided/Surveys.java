@@ -145,7 +145,7 @@ final class Surveys {
             return; // The journal is that of an earlier release, in which this try was no survey.
         }
         if (done.survey.topic == Topic.FAILOVER && seen.rulesOutItsSize()) {
-            searchFirst(space.base().nodes());
+            replaceFirstNodeCount(space.base().nodes());
             return;
         }
         finished.add(done);
@@ -161,18 +161,24 @@ final class Surveys {
     }
 
     /// Replaces the first number of nodes, because the system does not run with that.
-    private void searchFirst(Integer nodes) {
-        unsurveyed.remove(nodes);
+    private void replaceFirstNodeCount(int nodes) {
+        unsurveyed.remove((Integer) nodes);
         working.set(0, nodes);
     }
 
     private void learnFailover(int nodes, Observation seen) {
-        searchFirst(nodes);
+        replaceFirstNodeCount(nodes);
         hadFailover =
                 seen.outageNanos()
                         > (space.base().needs(Control.LEADER) ? 0 : SHORTEST_ELECTION_NANOS);
         if (hadFailover) {
             electionNanos = Math.max(SHORTEST_ELECTION_NANOS, seen.outageNanos());
+        } else {
+            // The nodes may have elected a leader although the clients stayed with the former one.
+            electionNanos =
+                    Math.max(
+                            electionNanos,
+                            seen.surveyFacts().map(SurveyFacts::electionNanos).orElse(0L));
         }
         seen.surveyFacts().ifPresent(slack::learnThreads);
         List<Long> strikeNanos =
@@ -231,7 +237,7 @@ final class Surveys {
         return Stream.concat(working.stream(), unsurveyed.stream()).toList();
     }
 
-    /// The unit of all drawn durations: the time of a failover, or a second if there was none.
+    /// The unit of all drawn durations: the time of a failover or else of an election, and a second if there was neither.
     long electionNanos() {
         return electionNanos;
     }

@@ -47,10 +47,10 @@ public final class TryCosts {
             Scenario plan = plans.plan(index);
             Try done = Try.of(plan, Executor.of(plan));
             Observation seen = plans.inViewOfSurvey(index, Observation.of(done));
-            if (plans.mustRun(index) && seen.result() == ExitCode.FAILED) {
+            if (plans.endsSearchIfItFails(index) && seen.result() == ExitCode.FAILED) {
                 throw new ClusterException(seen.sentence());
             }
-            plans.learn(plans.delta(plans.excuseIfOptional(seen)));
+            plans.learn(plans.delta(plans.excuseUnsupportedNodeCount(seen)));
             costs.add(
                     divide(
                             isSurvey,

@@ -206,7 +206,7 @@ public record CatchUpStrikes(
                         fault -> fault instanceof CallFault && EventRule.fits(fault, event));
         if (!ofCall.isEmpty() && rng.percent(Weights.CATCH_UP_CALL_FAULT_PERCENT)) {
             return Optional.of(
-                    strikeUnaimed(window.noticeable(), rng.oneOf(ofCall))
+                    strikeNodeOfEvent(window.noticeable(), rng.oneOf(ofCall))
                             .triggeredBy(triggerAt(laggard, event, nth, 0, /* after= */ false)));
         }
         boolean hitsSender = rng.percent(Weights.CATCH_UP_SENDER_PERCENT);
@@ -226,7 +226,7 @@ public record CatchUpStrikes(
                         : rng.logBetween(window.electionNanos() / 4, 2 * window.electionNanos());
         Strike strike =
                 hitsLeader || (hitsSender && isMessage)
-                        ? strikeUnaimed(duration, fault)
+                        ? strikeNodeOfEvent(duration, fault)
                         : strikeAt(laggard, times.returns(), duration, fault);
         return Optional.of(
                 strike.triggeredBy(
@@ -260,7 +260,7 @@ public record CatchUpStrikes(
     }
 
     /// A strike that hits the node at its event, or the leader if its fault says so.
-    private Strike strikeUnaimed(long durationNanos, Fault fault) {
+    private Strike strikeNodeOfEvent(long durationNanos, Fault fault) {
         long at = window.fromNanos() + times.returns();
         return new Strike(0, at, durationNanos, fault, window.rng().seed());
     }

@@ -22,7 +22,8 @@ public interface FaultStrategy {
                     new StarvedThreads(),
                     new LateDeliveries(),
                     new OutsideFailures(),
-                    new DefinedSteps());
+                    new DefinedSteps(),
+                    new QuickSuccession(Weights.QUICK_CRASH_PERCENT));
 
     /// How often it is drawn, beside the others.
     int weight(Window window);

@@ -6,13 +6,21 @@ import dev.ordeal.workloads.search.Rng;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Fills a window with short strikes, each soon after the one before, so that most hit a cluster that is still recovering. It is for
+/// Fills a window with short strikes, each soon after the one before, so that most hit a cluster that is still recovering. It suits
 /// systems whose every second is expensive: the other strategies wait for events, and leave most of their window calm.
-public final class QuickSuccession {
-    private QuickSuccession() {}
+///
+/// @param crashPercent the share of its strikes that crash a node
+public record QuickSuccession(int crashPercent) implements FaultStrategy {
+    @Override
+    public int weight(Window window) {
+        return window.minority() > 0 && !window.spec().testsApplication()
+                ? Weights.QUICK_SUCCESSION
+                : 0;
+    }
 
-    /// Empty if the window has none of its faults, or the user has set the pace.
-    public static List<Strike> drawStrikes(Window window) {
+    /// Empty also if the user has set the pace.
+    @Override
+    public List<Strike> strikes(Window window) {
         List<List<Fault>> crashes = listVariants(window, Weights.QUICK_CRASHES);
         List<List<Fault>> isolations = listVariants(window, Weights.QUICK_ISOLATIONS);
         List<Strike> strikes = new ArrayList<>();
@@ -21,26 +29,23 @@ public final class QuickSuccession {
         }
         Rng rng = window.rng();
         long electionNanos = window.electionNanos();
-        // A restart costs about the same in all such systems, but the time of a strike costs more
-        // the slower their elections are.
-        int crashPercent =
-                Math.clamp(
-                        3 * electionNanos / Window.SECOND,
-                        Weights.QUICK_MIN_CRASH_PERCENT,
-                        Weights.QUICK_MAX_CRASH_PERCENT);
-        long atNanos = window.fromNanos() + drawGap(window);
+        long atNanos = window.fromNanos() + rng.logBetween(electionNanos / 10, electionNanos);
         while (atNanos < window.toNanos()) {
-            long minNanos =
-                    rng.percent(Weights.NOTICEABLE_DURATION_PERCENT)
-                            ? electionNanos / 2
-                            : 10 * Window.MILLI;
             boolean isCrash =
                     isolations.isEmpty() || (!crashes.isEmpty() && rng.percent(crashPercent));
             Fault fault = rng.oneOf(rng.oneOf(isCrash ? crashes : isolations));
-            Strike strike =
-                    window.strike(atNanos, rng.logBetween(minNanos, 2 * electionNanos), fault);
-            strikes.add(strike);
-            atNanos = strike.endNanos() + drawGap(window);
+            // After a strike that is too short for an election, the cluster needs less time to
+            // answer again.
+            boolean mayCauseElection = rng.percent(Weights.QUICK_LONG_STRIKE_PERCENT);
+            long durationNanos =
+                    mayCauseElection
+                            ? rng.logBetween(electionNanos / 2, 2 * electionNanos)
+                            : rng.logBetween(10 * Window.MILLI, electionNanos / 2);
+            strikes.add(window.strike(atNanos, durationNanos, fault));
+            atNanos +=
+                    durationNanos
+                            + rng.logBetween(
+                                    electionNanos / 10, electionNanos / (mayCauseElection ? 1 : 3));
         }
         return strikes;
     }
@@ -57,9 +62,5 @@ public final class QuickSuccession {
         return !RestartBudget.restarts(fault)
                 || EventRule.hitsOne(fault)
                 || fault.aimsAtTheLeader();
-    }
-
-    private static long drawGap(Window window) {
-        return window.rng().logBetween(window.electionNanos() / 10, window.electionNanos());
     }
 }

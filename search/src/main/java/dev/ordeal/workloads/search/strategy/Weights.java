@@ -25,13 +25,16 @@ public final class Weights {
 
     // RoundPlanner
     public static final int ROUNDS_WITH_RESTARTS_PERCENT = 85;
-    public static final int QUICK_SUCCESSION_PERCENT = 65;
+    public static final int QUICK_ROUNDS_PERCENT = 60;
+    public static final int ROUND_MIN_CRASH_PERCENT = 12;
+    public static final int ROUND_MAX_CRASH_PERCENT = 30;
 
     // QuickSuccession
+    public static final int QUICK_SUCCESSION = 20;
     public static final List<String> QUICK_CRASHES = List.of("kill", "power");
     public static final List<String> QUICK_ISOLATIONS = List.of("partition", "partition", "pause");
-    public static final int QUICK_MIN_CRASH_PERCENT = 22;
-    public static final int QUICK_MAX_CRASH_PERCENT = 40;
+    public static final int QUICK_LONG_STRIKE_PERCENT = 35;
+    public static final int QUICK_CRASH_PERCENT = 40;
 
     // Swarm
     public static final int SLOW_LINKS_PERCENT = 60;

@@ -48,7 +48,7 @@ final class SurveysTest {
 
     /// A valid try with a failover of one second.
     private static Observation observe(ThreadProfile.Calls calls, int leaderChanges) {
-        SurveyFacts facts = new SurveyFacts(List.of(2 * SECOND), leaderChanges, calls, 10);
+        SurveyFacts facts = new SurveyFacts(List.of(2 * SECOND), leaderChanges, 0, calls, 10);
         Measurements measured =
                 new Measurements(
                         1, 1, 1, List.of(), List.of(), List.of(), null, null, null, null, null,
@@ -110,8 +110,8 @@ final class SurveysTest {
                                         ? valid
                                         : valid.excused(HarmlessCause.UNSUPPORTED_SIZE));
 
-        assertThat(search.mustRun(0)).isFalse();
-        assertThat(search.mustRun(1)).isTrue();
+        assertThat(search.endsSearchIfItFails(0)).isFalse();
+        assertThat(search.endsSearchIfItFails(1)).isTrue();
         assertThat(plans.get(1).endsFaultsAtFailover()).isTrue();
         assertThat(plans.stream().map(plan -> plan.spec().nodes()).filter(nodes -> nodes != 5))
                 .doesNotHaveDuplicates();
