@@ -102,7 +102,8 @@ public final class Weights {
     public static final int AT_EVENTS = 3;
 
     // CrashPoints
-    public static final int CRASH_POINTS = 6;
+    public static final int CRASH_POINTS = 14;
+    public static final int CRASH_POINTS_OF_APPLICATION = 6;
     public static final int CRASH_ONLY_IN_OPERATIONS_PERCENT = 30;
     public static final int CRASH_AT_DISK_EVENT_PERCENT = 75;
     public static final int RARE_WORK_ON_DISK_PERCENT = 50;
