@@ -106,7 +106,7 @@ class EvidenceTest {
                 p2 cas   x 1 2  20..30  ok
                 p3 read  x      40..50  ok 1
                 """,
-                "process p2's cas of x=1→2 ended 10 ms before process p3's read of x=1",
+                "process p3's read of x=1 began 10 ms after process p2's cas of x=1→2 had ended",
                 1,
                 2);
     }
