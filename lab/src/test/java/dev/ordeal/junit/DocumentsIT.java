@@ -100,9 +100,9 @@ final class DocumentsIT {
         assertShows(failure(events), blocks.get(shown).text().replaceAll("\\d+", "…"));
     }
 
+    /// It is not in the tier of each landing: on a machine that is busy with other tests, its store shows its bug without any fault.
     @Execution(ExecutionMode.CONCURRENT)
     @Test
-    @Tag("landing")
     void theTutorialLeadsToAViolationInAFewCommands() throws Exception {
         needsPython();
         long commands =

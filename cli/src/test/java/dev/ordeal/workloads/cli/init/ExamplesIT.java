@@ -12,6 +12,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +78,7 @@ final class ExamplesIT {
     /// Its followers forward writes, so the last writer is not its primary, and their clients time out only after a strike has ended.
     @Execution(ExecutionMode.CONCURRENT)
     @Test
+    @Tag("landing")
     void theFixedExampleGetsItsOpportunitiesAndWaitsForAFailoverOnlyOnce() throws IOException {
         needs("python3");
         assumeTrue(LinuxCluster.whyNot().isEmpty(), "no virtual time here");
