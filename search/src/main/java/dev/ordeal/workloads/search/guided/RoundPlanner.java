@@ -140,10 +140,10 @@ final class RoundPlanner {
                         3 * window.electionNanos() / Window.SECOND,
                         Weights.ROUND_MIN_CRASH_PERCENT,
                         Weights.ROUND_MAX_CRASH_PERCENT);
-        List<Strike> quick =
-                window.rng().percent(Weights.QUICK_ROUNDS_PERCENT)
-                        ? new QuickSuccession(crashPercent).strikes(window)
-                        : List.of();
+        FaultStrategy strategy = new QuickSuccession(crashPercent);
+        boolean isQuick =
+                strategy.weight(window) > 0 && window.rng().percent(Weights.QUICK_ROUNDS_PERCENT);
+        List<Strike> quick = isQuick ? strategy.strikes(window) : List.of();
         return quick.isEmpty() ? FaultStrategy.drawSome(window) : quick;
     }
 

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /// Makes the plans of the [Surveys].
 record SurveyPlans(Space space, Swarm swarm) {
-    /// The load before the first fault, in which the events of ordinary operations show.
-    static final long HEALTHY_NANOS = 2 * SECOND;
+    /// The load before the first fault.
+    private static final long HEALTHY_NANOS = 2 * SECOND;
 
     /// Up to release 0.5.0, the faults of a survey had these fixed times.
     static final List<Long> STRIKE_NANOS_OF_OLD_JOURNALS =
@@ -32,6 +32,7 @@ record SurveyPlans(Space space, Swarm swarm) {
     private static final int DENSE_RATE = 80;
     private static final int LATER_RATE = 16;
     private static final int KEYS = 5;
+    private static final int ORDINARY_OPERATIONS = 30;
 
     private static final int QUIET_ELECTIONS = 2;
 
@@ -69,6 +70,12 @@ record SurveyPlans(Space space, Swarm swarm) {
                         nodes > 1
                                 && (fault.aimsAtTheLeader()
                                         || !space.base().services().areNamed()));
+    }
+
+    /// The time of the load in which only the events of ordinary operations show. The rest of the dense load may already cause snapshots.
+    long computeOrdinaryNanos() {
+        return space.either(
+                Space.Part.RATE, HEALTHY_NANOS, ORDINARY_OPERATIONS * SECOND / DENSE_RATE);
     }
 
     Candidate planShortLoad(int nodes) {

@@ -13,9 +13,11 @@ import dev.ordeal.workloads.session.ExitCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -44,7 +46,7 @@ final class Surveys {
     private final Space space;
     private final SurveyPlans plans;
     private final EventCatalog events;
-    private final List<Integer> unsurveyed;
+    private final Set<Integer> unsurveyed;
     private final List<Integer> working = new ArrayList<>();
     private final Map<Integer, Survey> byTry = new HashMap<>();
     private final List<Finished> finished = new ArrayList<>();
@@ -57,10 +59,9 @@ final class Surveys {
         this.space = space;
         this.plans = plans;
         this.events = events;
-        unsurveyed = new ArrayList<>(space.nodeCounts());
+        unsurveyed = new LinkedHashSet<>(space.nodeCounts());
         // Three nodes show most of what more do, and cost less.
-        Integer first =
-                space.base().nodes() > 3 && unsurveyed.contains(3) ? 3 : space.base().nodes();
+        int first = space.base().nodes() > 3 && unsurveyed.contains(3) ? 3 : space.base().nodes();
         unsurveyed.remove(first);
         working.add(first);
     }
@@ -153,7 +154,7 @@ final class Surveys {
             case FAILOVER -> learnFailover(done.survey.nodes, seen);
             case IDLE_SLACK -> slack.learnQuietTime(seen);
             case NODE_COUNT -> {
-                if (unsurveyed.remove((Integer) done.survey.nodes) && !seen.rulesOutItsSize()) {
+                if (unsurveyed.remove(done.survey.nodes) && !seen.rulesOutItsSize()) {
                     working.add(done.survey.nodes);
                 }
             }
@@ -162,7 +163,7 @@ final class Surveys {
 
     /// Replaces the first number of nodes, because the system does not run with that.
     private void replaceFirstNodeCount(int nodes) {
-        unsurveyed.remove((Integer) nodes);
+        unsurveyed.remove(nodes);
         working.set(0, nodes);
     }
 
@@ -190,7 +191,7 @@ final class Surveys {
                     if (feature.kind() != Feature.Kind.EVENT || nanos == Features.NO_TIME) {
                         return;
                     }
-                    if (nanos < SurveyPlans.HEALTHY_NANOS) {
+                    if (nanos < plans.computeOrdinaryNanos()) {
                         events.addOfOperations(feature.subject());
                     } else if (hadFailover
                             && strikeNanos.stream()

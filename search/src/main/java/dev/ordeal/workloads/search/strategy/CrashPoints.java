@@ -15,7 +15,9 @@ import java.util.Optional;
 public record CrashPoints() implements FaultStrategy {
     @Override
     public int weight(Window window) {
-        return window.spec().testsApplication() ? Weights.CRASH_POINTS_OF_APPLICATION : Weights.CRASH_POINTS;
+        return window.spec().testsApplication()
+                ? Weights.CRASH_POINTS_OF_APPLICATION
+                : Weights.CRASH_POINTS;
     }
 
     @Override

@@ -102,7 +102,7 @@ public final class Weights {
     public static final int AT_EVENTS = 3;
 
     // CrashPoints
-    public static final int CRASH_POINTS = 14;
+    public static final int CRASH_POINTS = 10;
     public static final int CRASH_POINTS_OF_APPLICATION = 6;
     public static final int CRASH_ONLY_IN_OPERATIONS_PERCENT = 30;
     public static final int CRASH_AT_DISK_EVENT_PERCENT = 75;
