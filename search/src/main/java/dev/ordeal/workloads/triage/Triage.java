@@ -83,6 +83,7 @@ public final class Triage {
     private Duration shrinkingTime = Duration.ZERO;
     private Duration explainingTime = Duration.ZERO;
     private List<Integer> suspects = List.of();
+    private @Nullable Long loadUntilEvidenceNanos;
     private IntPredicate mayHaveNodes = nodes -> true;
     private Function<Violation, Optional<Signature>> known = violation -> Optional.empty();
     private Listener listener = new Listener() {};
@@ -116,6 +117,20 @@ public final class Triage {
     public Triage suspecting(List<Integer> episodes) {
         suspects = episodes;
         return this;
+    }
+
+    /// Begins with the plan [cut off at its evidence][EvidenceTime]. If that shows the bug, the whole plan does not run again.
+    ///
+    /// @param loadNanos null if the evidence needs the whole load
+    public Triage cuttingAt(@Nullable Long loadNanos) {
+        loadUntilEvidenceNanos = loadNanos;
+        return this;
+    }
+
+    private Optional<Scenario> cutAtEvidence(Scenario plan) {
+        return Optional.ofNullable(loadUntilEvidenceNanos)
+                .filter(nanos -> nanos < plan.spec().time().toNanos())
+                .map(plan::until);
     }
 
     /// Ends as soon as the plan is small enough to be recognized by `match`.
@@ -152,7 +167,9 @@ public final class Triage {
         Optional<Triaged> ofShrunk = shrunk == null ? Optional.empty() : conclude(shrunk, bug);
         // A triage that only confirms takes the plan as it is.
         return ofShrunk.or(() ->
-                confirm(plan, bug, "", NOT_SHRUNK::write)
+                cutAtEvidence(plan)
+                        .flatMap(cut -> confirm(cut, bug, "", NOT_SHRUNK::write))
+                        .or(() -> confirm(plan, bug, "", NOT_SHRUNK::write))
                         .map(found -> identify(found, classify(found.violation(), maxRuns == 0))));
     }
 
@@ -298,7 +315,12 @@ public final class Triage {
             Scenario plan, @Nullable BugId bug, int threads, Cancellation deadline) {
         Executor executor = Executor.of(plan, deadline);
         List<Scenario> passed = new ArrayList<>();
-        for (Scenario excerpt : SuspectEpisodes.alone(plan, bug == null ? List.of() : suspects)) {
+        List<Scenario> excerpts = new ArrayList<>();
+        if (bug != null) {
+            cutAtEvidence(plan).ifPresent(excerpts::add);
+            excerpts.addAll(SuspectEpisodes.alone(plan, suspects));
+        }
+        for (Scenario excerpt : excerpts) {
             listener.progress(passed.size(), plan);
             Outcome outcome =
                     Try.of(excerpt.checkingOnly(Objects.requireNonNull(bug).check()), executor)

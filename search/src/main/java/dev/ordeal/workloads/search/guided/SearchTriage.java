@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Takes the violations of a search to findings, and reports each bug once.
 final class SearchTriage {
@@ -119,7 +120,8 @@ final class SearchTriage {
                             result.bugs(),
                             suspect ->
                                     triageBug(
-                                            listRepetitions(plan, suspect, result),
+                                            planRepetition(plan, suspect),
+                                            result.loadUntilEvidenceNanos().get(suspect),
                                             suspect,
                                             suspect.equals(result.bugs().getFirst())
                                                     ? seen.sentence()
@@ -169,7 +171,8 @@ final class SearchTriage {
                                 others,
                                 bug ->
                                         triageBug(
-                                                List.of(plan),
+                                                plan,
+                                                /* loadNanos= */ null,
                                                 bug,
                                                 bug.toSignature().violation(),
                                                 List.of()),
@@ -220,31 +223,31 @@ final class SearchTriage {
                     cpuSeconds());
         }
 
-        /// Lists the plans that may repeat a violation, the best first. One that ends at the evidence is the cheapest. A lack of progress
-        /// must also show without the slack of idle threads, because no machine is busy for ever.
-        private static List<Scenario> listRepetitions(Scenario plan, BugId bug, TryResult result) {
+        /// A lack of progress must also show without the slack of idle threads, because no machine is busy for ever.
+        private static Scenario planRepetition(Scenario plan, BugId bug) {
             Timing timing = plan.timing();
-            if (timing != null && plan.roleOf(bug.check()) == CheckRole.PROGRESS) {
-                return List.of(plan.withTiming(timing.withExactHealing()));
-            }
-            Long loadNanos = result.loadUntilEvidenceNanos().get(bug);
-            return loadNanos == null || loadNanos >= plan.spec().time().toNanos()
-                    ? List.of(plan)
-                    : List.of(plan.until(loadNanos), plan);
+            return timing != null && plan.roleOf(bug.check()) == CheckRole.PROGRESS
+                    ? plan.withTiming(timing.withExactHealing())
+                    : plan;
         }
 
-        /// @param plans each is triaged only if those before it do not show the bug
+        /// @param loadNanos how much of the load the bug needs; null: all
         private Novelty triageBug(
-                List<Scenario> plans, BugId suspect, String what, List<Integer> episodes)
+                Scenario plan,
+                @Nullable Long loadNanos,
+                BugId suspect,
+                String what,
+                List<Integer> episodes)
                 throws InterruptedException {
             long cpuSeconds = cpuSeconds();
             listener.note(
                     "try %s, after %s s of CPU: found, shrinking and repeating it: %s"
                             .formatted(index, cpuSeconds, what));
-            Triaged found = null;
-            for (int i = 0; i < plans.size() && found == null; i++) {
-                found = triage().suspecting(episodes).run(plans.get(i), suspect).orElse(null);
-            }
+            Triaged found =
+                    triage().suspecting(episodes)
+                            .cuttingAt(loadNanos)
+                            .run(plan, suspect)
+                            .orElse(null);
             if (found == null) {
                 return Novelty.UNCONFIRMED;
             }
