@@ -214,7 +214,7 @@ public final class LiveCluster implements Cluster {
             containerStart = start;
             start.run();
             if (system.testTemplates().isPresent()) {
-                TestTemplates templates = new TestTemplates(first, host, watch);
+                ContainerTemplates templates = new ContainerTemplates(first, host, watch);
                 templates.awaitSetup(lives.patience(first));
                 templates.discover(system.testTemplates().get());
                 testTemplates = templates;
@@ -718,7 +718,7 @@ public final class LiveCluster implements Cluster {
     @Override
     public Optional<Deployer> deployer() {
         return Optional.ofNullable(spec.versions())
-                .map(both -> new Deployer(spec, host, workers, lives, containers));
+                .map(both -> new LiveDeployer(spec, host, workers, lives, containers));
     }
 
     @Override

@@ -104,9 +104,7 @@ public interface NodeHost extends Shells, AutoCloseable {
     }
 
     /// Why the nodes have no disks of their own, which can fail and lose their power; empty if they can have them.
-    default Optional<String> whyNoDisks() {
-        return LoopDisk.whyNot();
-    }
+    Optional<String> whyNoDisks();
 
     /// Empty unless it answers the system calls of its nodes.
     default Optional<Supervisor> supervisor() {
@@ -129,9 +127,7 @@ public interface NodeHost extends Shells, AutoCloseable {
     }
 
     /// The disks that the nodes get. Called only if they can have them.
-    default NodeDisks disks(Path directory) {
-        return new LoopDisks(this, directory);
-    }
+    NodeDisks disks(Path directory);
 
     /// Sets the wall clock of a node this far ahead of the right time; negative: behind.
     ///

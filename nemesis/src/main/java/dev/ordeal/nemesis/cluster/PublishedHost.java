@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.cluster;
 
 import static java.util.stream.Collectors.toSet;
 
+import java.util.Optional;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Launch;
@@ -49,6 +50,16 @@ public abstract class PublishedHost<T> implements NodeHost {
     protected PublishedHost(ClusterSpec spec) {
         this.spec = spec;
         this.services = spec.services();
+    }
+
+    @Override
+    public Optional<String> whyNoDisks() {
+        return LoopDisk.whyNot();
+    }
+
+    @Override
+    public NodeDisks disks(Path directory) {
+        return new LoopDisks(this, directory);
     }
 
     protected final T started(NodeId node) {

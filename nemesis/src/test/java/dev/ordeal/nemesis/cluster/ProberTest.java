@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
@@ -210,6 +211,16 @@ final class ProberTest {
         Network(Set<Link> cut, Set<NodeId> slow) {
             this.cut = cut;
             this.slow = slow;
+        }
+
+        @Override
+        public Optional<String> whyNoDisks() {
+            return Optional.of("it is only a network");
+        }
+
+        @Override
+        public NodeDisks disks(Path directory) {
+            throw new UnsupportedOperationException();
         }
 
         @Override
