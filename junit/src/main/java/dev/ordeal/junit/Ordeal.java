@@ -4,7 +4,7 @@ import dev.ordeal.nemesis.attached.AttachedCluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
-import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.jvm.JvmCluster;

@@ -4,7 +4,7 @@ import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
-import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.docker.DockerCluster;
 import dev.ordeal.nemesis.simulated.SimulatedSystem;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;

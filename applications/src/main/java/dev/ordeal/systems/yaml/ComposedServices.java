@@ -1,6 +1,6 @@
 package dev.ordeal.systems.yaml;
 
-import dev.ordeal.nemesis.cluster.RevisionCache;
+import dev.ordeal.nemesis.cluster.upgrades.RevisionCache;
 import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.Services;

@@ -2,7 +2,7 @@ package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
-import dev.ordeal.nemesis.cluster.Assertions;
+import dev.ordeal.nemesis.cluster.logs.Assertions;
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.EntryPoint;
 import dev.ordeal.nemesis.system.FromImages;

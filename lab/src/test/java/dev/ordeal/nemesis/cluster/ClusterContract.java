@@ -10,6 +10,8 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Connection;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.cluster.disks.LoopDisk;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.fault.ClockError;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Course;

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.virtual.agent.ChildJvm;
 import dev.ordeal.virtual.agent.Simulation;

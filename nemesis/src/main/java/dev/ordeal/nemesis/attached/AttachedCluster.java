@@ -1,8 +1,8 @@
 package dev.ordeal.nemesis.attached;
 
 import dev.ordeal.nemesis.cluster.ClusterSpec;
-import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.system.Attached;
 
 /// A cluster of nodes that Ordeal does not start. When the cluster is closed, every node runs again and every link is open.

@@ -10,7 +10,7 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Incidents;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
-import dev.ordeal.nemesis.cluster.PublishedHost;
+import dev.ordeal.nemesis.cluster.live.PublishedHost;
 import dev.ordeal.nemesis.docker.ContainerEngine;
 import dev.ordeal.nemesis.docker.ContainerFaults;
 import dev.ordeal.nemesis.docker.ContainerFiles;

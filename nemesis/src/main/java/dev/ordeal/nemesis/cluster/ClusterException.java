@@ -22,7 +22,7 @@ public sealed class ClusterException extends RuntimeException
         public final String machine;
 
         /// Whether a job ended with a signal or a logged failure, such as a panic, and not with an ordinary error.
-        final boolean hasCrashed;
+        public final boolean hasCrashed;
 
         public ProgramFailed(NodeId machine, String message) {
             this(machine, message, /* hasCrashed= */ false);

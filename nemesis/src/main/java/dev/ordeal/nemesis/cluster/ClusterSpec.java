@@ -39,7 +39,7 @@ public record ClusterSpec(
 
     /// How the cluster watches its nodes, and whom it tells about them.
     ///
-    /// @param startTimeout the time that starting nodes get; they get more while they make progress ([StartPatience])
+    /// @param startTimeout the time that starting nodes get; they get more while they make progress ([StartPatience][dev.ordeal.nemesis.cluster.supervision.StartPatience])
     /// @param allowed texts of [LogRules][dev.ordeal.nemesis.system.LogRules]: a failure of a node with one of them is to be expected
     /// @param failures texts of lines that are failures in this run, beside those of the system
     /// @param notes receives sentences for the user, such as what the cluster found left over from an earlier run; called on any thread
@@ -170,7 +170,7 @@ public record ClusterSpec(
     }
 
     /// Whether only the other version has this node.
-    boolean isAbsent(NodeId node) {
+    public boolean isAbsent(NodeId node) {
         return versions != null && versions.isAbsent(node);
     }
 

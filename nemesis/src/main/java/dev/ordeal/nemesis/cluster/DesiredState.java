@@ -87,7 +87,7 @@ public record DesiredState(
     }
 
     /// Whether some node is down, cut off from another, or unable to write.
-    boolean hindersStarts() {
+    public boolean hindersStarts() {
         return !(cut.isEmpty()
                 && killed.isEmpty()
                 && stopped.isEmpty()

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// used only where the helper cannot shift clocks, and only for systems whose nodes report their time.
 ///
 /// For JVMs, version 0.9.10 works only with these settings; with others, timers hang, use the whole processor or follow the wall clock. A
-/// rate in place of an offset makes every timer hang, so [Clocks] writes new offsets continuously.
+/// rate in place of an offset makes every timer hang, so [Clocks][dev.ordeal.nemesis.cluster.live.Clocks] writes new offsets continuously.
 public final class FakeTime {
     private static final List<String> SETTINGS =
             List.of(
@@ -80,7 +80,7 @@ public final class FakeTime {
     }
 
     /// Sets the clock offset of the processes that read this file; negative: behind.
-    static void set(Path file, long aheadNanos) throws IOException {
+    public static void set(Path file, long aheadNanos) throws IOException {
         Path next = file.resolveSibling(file.getFileName() + ".next");
         Files.writeString(next, text(aheadNanos));
         Files.move(next, file, ATOMIC_MOVE);

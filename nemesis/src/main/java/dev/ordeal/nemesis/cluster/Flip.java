@@ -23,7 +23,7 @@ public record Flip(String file, int offset, int mask) {
         return Optional.of(new Flip(file, offset, 1 << random.nextInt(8)));
     }
 
-    byte[] of(byte[] bytes) {
+    public byte[] of(byte[] bytes) {
         byte[] flipped = bytes.clone();
         flipped[offset] ^= (byte) mask;
         return flipped;

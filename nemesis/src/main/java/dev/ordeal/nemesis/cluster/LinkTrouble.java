@@ -88,7 +88,7 @@ public record LinkTrouble(
         return (long) between(MIN_SLOW_NANOS, Injection.Impaired.MAX_NANOS, slow.strength());
     }
 
-    static long flapNanos(Injection.Impaired flapping) {
+    public static long flapNanos(Injection.Impaired flapping) {
         return (long)
                 between(MIN_FLAP_NANOS, Injection.Impaired.MAX_FLAP_NANOS, flapping.strength());
     }
@@ -97,7 +97,7 @@ public record LinkTrouble(
         return lateNanos.getOrDefault(link, 0L);
     }
 
-    long roundNanos(Link link) {
+    public long roundNanos(Link link) {
         return lateNanos(link) + lateNanos(link.reverse());
     }
 

@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the nodes of a [LiveCluster], and injects faults into them and their links. Methods block until their effect is complete. Calls
+/// Runs the nodes of a [LiveCluster][dev.ordeal.nemesis.cluster.live.LiveCluster], and injects faults into them and their links. Methods block until their effect is complete. Calls
 /// about the same node never overlap, nor do calls about links; [#life(NodeId)] may be called at any time.
 public interface NodeHost extends Shells, AutoCloseable {
     enum Life {

@@ -52,7 +52,7 @@ public final class NodeVersions {
         return current;
     }
 
-    TestedSystem systemOf(Version version) {
+    public TestedSystem systemOf(Version version) {
         return Objects.requireNonNullElse(alone, version) == Version.OLD ? old : current;
     }
 
@@ -65,27 +65,27 @@ public final class NodeVersions {
     }
 
     /// Whether the version that is installed has no such node, because its service is added or removed.
-    boolean isAbsent(NodeId node) {
+    public boolean isAbsent(NodeId node) {
         return !has(systemOf(versionOf(node)), node);
     }
 
     /// Whether an old node has logged a job of the new version. A queue may give it to a new node next, so only its result counts.
-    boolean isNewJobAtOldNode(NodeFailed failure) {
+    public boolean isNewJobAtOldNode(NodeFailed failure) {
         return !failure.hasEnded()
                 && LogRules.pattern(UNFIT_JOB).matcher(failure.reason()).find()
                 && versionOf(new NodeId(failure.node())) == Version.OLD;
     }
 
-    boolean isInBoth(NodeId node) {
+    public boolean isInBoth(NodeId node) {
         return has(old, node) && has(current, node);
     }
 
-    boolean has(TestedSystem system, NodeId node) {
+    public boolean has(TestedSystem system, NodeId node) {
         return system.services(count).nodes().contains(node);
     }
 
     /// The one-shot services that run before some node of a version.
-    List<FromImages.Job> jobsOf(TestedSystem system) {
+    public List<FromImages.Job> jobsOf(TestedSystem system) {
         return system instanceof FromImages images
                 ? system.services(count).nodes().stream()
                         .flatMap(node -> images.jobsBefore(node).stream())
@@ -98,12 +98,12 @@ public final class NodeVersions {
         return installed.getOrDefault(node, Version.OLD);
     }
 
-    void install(NodeId node, Version version) {
+    public void install(NodeId node, Version version) {
         installed.put(node, version);
     }
 
     /// The services of both versions.
-    Services services() {
+    public Services services() {
         Map<String, Service> byName = new LinkedHashMap<>();
         for (TestedSystem system : List.of(current, old)) {
             system.services(count)

@@ -34,7 +34,7 @@ public final class SuspensionWatch implements AutoCloseable {
 
     /// Whether this process has resumed from a suspension after this time, even if that is not reported yet. Always false in simulation, which has no
     /// watch.
-    static boolean wasSuspendedSince(long nanos) {
+    public static boolean wasSuspendedSince(long nanos) {
         return OPEN.stream()
                 .anyMatch(watch ->
                         System.nanoTime() - watch.lastNanos > MIN_SUSPENSION_NANOS

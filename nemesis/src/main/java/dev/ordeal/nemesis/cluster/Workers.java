@@ -19,36 +19,36 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// The threads of a live cluster: one for changes, and one for each question to a node. Results return to the scheduler's thread.
-final class Workers implements AutoCloseable {
+public final class Workers implements AutoCloseable {
     private final Scheduler scheduler;
     private final ExecutorService changes;
     private final ExecutorService questions;
 
-    Workers(Scheduler scheduler) {
+    public Workers(Scheduler scheduler) {
         this.scheduler = scheduler;
         ThreadFactory threads = RunThreads.of(scheduler, Thread.ofVirtual().name("cluster"));
         this.changes = Executors.newSingleThreadExecutor(threads);
         this.questions = Executors.newThreadPerTaskExecutor(threads);
     }
 
-    interface Task {
+    public interface Task {
         void run() throws Exception;
     }
 
-    CompletableFuture<Void> change(Task work) {
+    public CompletableFuture<Void> change(Task work) {
         return run(changes, work);
     }
 
-    <T> CompletableFuture<T> changeWithResult(Callable<T> work) {
+    public <T> CompletableFuture<T> changeWithResult(Callable<T> work) {
         return on(changes, work);
     }
 
     /// Waits for something beside the changes, so that they go on.
-    CompletableFuture<Void> await(Task wait) {
+    public CompletableFuture<Void> await(Task wait) {
         return run(questions, wait);
     }
 
-    CompletableFuture<Void> run(ExecutorService threads, Task work) {
+    public CompletableFuture<Void> run(ExecutorService threads, Task work) {
         return on(
                 threads,
                 () -> {
@@ -57,16 +57,16 @@ final class Workers implements AutoCloseable {
                 });
     }
 
-    <T> CompletableFuture<T> ask(Callable<T> question) {
+    public <T> CompletableFuture<T> ask(Callable<T> question) {
         return on(questions, question);
     }
 
-    CompletableFuture<Void> onEach(Collection<NodeId> victims, Consumer<NodeId> work) {
+    public CompletableFuture<Void> onEach(Collection<NodeId> victims, Consumer<NodeId> work) {
         return change(() -> forEach(victims, work));
     }
 
     /// Does this work for all at the same time.
-    static <K extends Comparable<K>> void forEach(Collection<K> subjects, Consumer<K> work)
+    public static <K extends Comparable<K>> void forEach(Collection<K> subjects, Consumer<K> work)
             throws InterruptedException {
         ofEach(
                 subjects,
@@ -77,7 +77,7 @@ final class Workers implements AutoCloseable {
     }
 
     /// Asks about all at the same time. If a question fails, the exception is thrown when all have ended.
-    static <K extends Comparable<K>, T> SortedMap<K, T> ofEach(
+    public static <K extends Comparable<K>, T> SortedMap<K, T> ofEach(
             Collection<K> subjects, Function<K, T> question) throws InterruptedException {
         List<K> asked = List.copyOf(subjects);
         SortedMap<K, T> answers = new TreeMap<>();

@@ -3,9 +3,9 @@ package dev.ordeal.nemesis.docker;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Deadline;
-import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.cluster.OptionalLibraries;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import java.time.Duration;
 
 /// A cluster of containers. When this process ends, even if it is killed, a watchdog removes the containers and networks, and if that is

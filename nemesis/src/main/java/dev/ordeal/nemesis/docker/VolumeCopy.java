@@ -1,7 +1,7 @@
 package dev.ordeal.nemesis.docker;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
-import dev.ordeal.nemesis.cluster.GrowingFile;
+import dev.ordeal.nemesis.cluster.logs.GrowingFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

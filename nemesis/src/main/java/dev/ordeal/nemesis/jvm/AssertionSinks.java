@@ -1,7 +1,7 @@
 package dev.ordeal.nemesis.jvm;
 
-import dev.ordeal.nemesis.cluster.AssertionLines;
-import dev.ordeal.nemesis.cluster.Assertions;
+import dev.ordeal.nemesis.cluster.logs.AssertionLines;
+import dev.ordeal.nemesis.cluster.logs.Assertions;
 import dev.ordeal.virtual.world.Equipment;
 import java.nio.file.Path;
 import java.util.List;

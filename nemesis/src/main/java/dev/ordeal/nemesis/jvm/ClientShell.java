@@ -1,6 +1,6 @@
 package dev.ordeal.nemesis.jvm;
 
-import dev.ordeal.nemesis.cluster.Assertions;
+import dev.ordeal.nemesis.cluster.logs.Assertions;
 import dev.ordeal.nemesis.system.Shell;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.NodeId;
-import dev.ordeal.nemesis.cluster.Assertions;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.ContainerHost;
 import dev.ordeal.nemesis.cluster.ExitWords;
+import dev.ordeal.nemesis.cluster.logs.Assertions;
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Lifecycle;

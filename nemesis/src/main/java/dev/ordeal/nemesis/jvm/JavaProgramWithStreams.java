@@ -1,6 +1,6 @@
 package dev.ordeal.nemesis.jvm;
 
-import dev.ordeal.nemesis.cluster.Assertions;
+import dev.ordeal.nemesis.cluster.logs.Assertions;
 import dev.ordeal.virtual.agent.VirtualNode;
 import java.io.File;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.cluster.ClusterSpec;
-import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.cluster.OptionalLibraries;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,9 +2,9 @@ package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
-import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.cluster.OptionalLibraries;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.virtual.kernel.Requirements;

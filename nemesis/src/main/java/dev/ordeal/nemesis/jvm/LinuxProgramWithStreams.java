@@ -1,6 +1,6 @@
 package dev.ordeal.nemesis.jvm;
 
-import dev.ordeal.nemesis.cluster.Assertions;
+import dev.ordeal.nemesis.cluster.logs.Assertions;
 import dev.ordeal.virtual.kernel.LinuxProgram;
 import dev.ordeal.virtual.world.Equipment;
 import java.io.File;

@@ -1,7 +1,7 @@
 package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.cluster.ClusterSpec;
-import dev.ordeal.nemesis.cluster.ProjectTree;
+import dev.ordeal.nemesis.cluster.upgrades.ProjectTree;
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.Container.Kind;
 import dev.ordeal.nemesis.system.Container.Volume;

@@ -2,14 +2,14 @@ package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
-import dev.ordeal.nemesis.cluster.Assertions;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.MessageControl;
 import dev.ordeal.nemesis.cluster.NodeDisks;
-import dev.ordeal.nemesis.cluster.PublishedHost;
 import dev.ordeal.nemesis.cluster.TcpControl;
+import dev.ordeal.nemesis.cluster.live.PublishedHost;
+import dev.ordeal.nemesis.cluster.logs.Assertions;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ClockReading;

@@ -1,8 +1,8 @@
 package dev.ordeal.nemesis.netns;
 
 import dev.ordeal.nemesis.cluster.ClusterSpec;
-import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import java.util.Optional;
 
 /// A cluster of local processes, each in a network namespace with its own address. The kernel ends them and removes their network when this

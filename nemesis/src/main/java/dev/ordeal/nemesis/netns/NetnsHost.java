@@ -6,13 +6,13 @@ import static java.util.stream.Collectors.mapping;
 
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
-import dev.ordeal.nemesis.cluster.AssertingShell;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Command;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.LocalShell;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.cluster.ProcessMark;
+import dev.ordeal.nemesis.cluster.logs.AssertingShell;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.process.LocalHost;
 import dev.ordeal.nemesis.process.LocalProgram;

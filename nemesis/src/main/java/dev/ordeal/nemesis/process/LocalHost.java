@@ -6,7 +6,7 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.FakeTime;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.cluster.ProcessMark;
-import dev.ordeal.nemesis.cluster.PublishedHost;
+import dev.ordeal.nemesis.cluster.live.PublishedHost;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.ArchivedClasses;
 import dev.ordeal.nemesis.system.Launch;

@@ -1,8 +1,8 @@
 package dev.ordeal.nemesis.process;
 
 import dev.ordeal.nemesis.cluster.ClusterSpec;
-import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 
 /// A cluster of local processes, on Linux or macOS. The nodes end with this process, even if it is killed: a watchdog kills them, and if
 /// that is killed too, the next cluster does.

@@ -11,7 +11,7 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.Operation.Step;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
-import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.process.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Path;

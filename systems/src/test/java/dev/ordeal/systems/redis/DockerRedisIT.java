@@ -2,7 +2,7 @@ package dev.ordeal.systems.redis;
 
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
-import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.docker.DockerCluster;
 import org.junit.jupiter.api.Tag;
 

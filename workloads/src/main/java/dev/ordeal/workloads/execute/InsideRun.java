@@ -4,7 +4,7 @@ import dev.ordeal.checker.history.HistoryWriter;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
-import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.jvm.IdlePolling;
 import dev.ordeal.nemesis.jvm.NodeVisit;
 import dev.ordeal.nemesis.system.DescriptionFiles;

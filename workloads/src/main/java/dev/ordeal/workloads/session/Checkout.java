@@ -2,9 +2,9 @@ package dev.ordeal.workloads.session;
 
 import dev.ordeal.nemesis.cluster.LocalShell;
 import dev.ordeal.nemesis.cluster.OldVersionException;
-import dev.ordeal.nemesis.cluster.ProjectTree;
 import dev.ordeal.nemesis.cluster.ResultsDirectories;
-import dev.ordeal.nemesis.cluster.RevisionCache;
+import dev.ordeal.nemesis.cluster.upgrades.ProjectTree;
+import dev.ordeal.nemesis.cluster.upgrades.RevisionCache;
 import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.results.record.Folders;
 import java.io.IOException;

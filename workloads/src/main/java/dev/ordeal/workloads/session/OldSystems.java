@@ -2,10 +2,10 @@ package dev.ordeal.workloads.session;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
-import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.cluster.OldVersionException;
-import dev.ordeal.nemesis.cluster.ReplacedServices;
 import dev.ordeal.nemesis.cluster.UserCache;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
+import dev.ordeal.nemesis.cluster.upgrades.ReplacedServices;
 import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.BuiltFromSources;

@@ -3,7 +3,7 @@ package dev.ordeal.workloads.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.nemesis.cluster.LocalShell;
-import dev.ordeal.nemesis.cluster.RevisionCache;
+import dev.ordeal.nemesis.cluster.upgrades.RevisionCache;
 import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.results.record.Folders;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.ordeal.workloads.cli.doctor;
 
-import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.SystemOption;

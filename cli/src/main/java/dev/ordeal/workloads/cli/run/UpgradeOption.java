@@ -2,7 +2,7 @@ package dev.ordeal.workloads.cli.run;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.ordeal.nemesis.cluster.OldVersionException;
-import dev.ordeal.nemesis.cluster.ReplacedServices;
+import dev.ordeal.nemesis.cluster.upgrades.ReplacedServices;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;

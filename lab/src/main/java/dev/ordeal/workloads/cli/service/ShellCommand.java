@@ -2,7 +2,7 @@ package dev.ordeal.workloads.cli.service;
 
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
-import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.systems.raft.OrdealRaft;
 import dev.ordeal.workloads.cli.terminal.Clusters;
 import dev.ordeal.workloads.cli.terminal.Durations;

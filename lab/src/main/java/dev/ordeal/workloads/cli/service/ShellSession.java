@@ -3,7 +3,7 @@ package dev.ordeal.workloads.cli.service;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.EventLoop;
-import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.NodeStatus;

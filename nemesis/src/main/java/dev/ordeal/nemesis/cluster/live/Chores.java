@@ -1,0 +1,64 @@
+package dev.ordeal.nemesis.cluster.live;
+
+import dev.ordeal.nemesis.cluster.NodeHost;
+import dev.ordeal.nemesis.cluster.ProbeResult;
+import dev.ordeal.nemesis.cluster.Workers;
+import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.system.Explorable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/// The chores that nodes are asked for. Called on the scheduler's thread.
+final class Chores {
+    private static final Duration LONGEST = Duration.ofSeconds(5);
+    private static final int MAX_OUTPUT = 400;
+
+    private final Explorable system;
+    private final NodeHost host;
+    private final Workers workers;
+    private final Map<Injection.Maintained, CompletableFuture<ProbeResult>> outcomes =
+            new HashMap<>();
+
+    Chores(Explorable system, NodeHost host, Workers workers) {
+        this.system = system;
+        this.host = host;
+        this.workers = workers;
+    }
+
+    void begin(Injection.Maintained asked) {
+        outcomes.put(
+                asked,
+                workers.ask(() -> {
+                    try {
+                        String output =
+                                system.doChoreWithOutput(
+                                        asked.chore(), host.outside(asked.node()), LONGEST);
+                        return new ProbeResult(
+                                true, output.isBlank() ? "done" : "done: " + oneLine(output));
+                    } catch (IOException e) {
+                        return new ProbeResult(false, oneLine(ClientConnection.said(e)));
+                    }
+                }));
+    }
+
+    /// Long output keeps its beginning and its end.
+    static String oneLine(String output) {
+        String line = output.strip().replaceAll("\\s+", " ");
+        return line.codePointCount(0, line.length()) <= MAX_OUTPUT
+                ? line
+                : line.substring(0, line.offsetByCodePoints(0, MAX_OUTPUT / 2))
+                        + " … "
+                        + line.substring(line.offsetByCodePoints(line.length(), -MAX_OUTPUT / 2));
+    }
+
+    /// A chore is effective if it succeeds, and leaves nothing to lift.
+    CompletableFuture<ProbeResult> probe(Injection.Maintained asked, boolean expectEffect) {
+        var over =
+                CompletableFuture.completedFuture(
+                        new ProbeResult(!expectEffect, "no chore is under way"));
+        return expectEffect ? outcomes.getOrDefault(asked, over) : over;
+    }
+}

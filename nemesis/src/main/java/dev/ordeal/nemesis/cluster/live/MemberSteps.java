@@ -1,0 +1,78 @@
+package dev.ordeal.nemesis.cluster.live;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.NodeHost;
+import dev.ordeal.nemesis.system.Membership;
+import dev.ordeal.nemesis.system.Membership.Change;
+import dev.ordeal.nemesis.system.NodeStatus;
+import dev.ordeal.nemesis.system.TestedSystem;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Predicate;
+
+/// Changes the members for the steps `leave` and `join`. It repeats each request until the leader's list of members shows the change,
+/// because responses get lost and leaders change. Blocks.
+record MemberSteps(Membership system, NodeHost host, StepRoles roles) {
+
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
+
+    /// How long a node's start is put off until it has been added.
+    private static final Duration ADD_BEFORE_START = Duration.ofSeconds(6);
+
+    /// The time for a removal to reach all nodes. One that still had the old list could count the vote of the emptied node.
+    private static final Duration SPREAD_TIME = Duration.ofMillis(500);
+
+    void remove(NodeId node, Duration limit) throws IOException, InterruptedException {
+        Change removal = new Change.Remove(node);
+        boolean isRemoved = request(removal, leader -> !lists(leader, node), limit);
+        Thread.sleep(SPREAD_TIME);
+        if (!isRemoved || !request(removal, leader -> !lists(leader, node), limit)) {
+            throw new IOException(
+                    "the leader still lists it as a member after " + limit.toSeconds() + " s");
+        }
+    }
+
+    /// Tries to add a node that is down. Some systems, such as etcd, need that before it starts; others only add a node that answers.
+    void announce(NodeId node) throws IOException, InterruptedException {
+        boolean unused = request(addition(node), leader -> lists(leader, node), ADD_BEFORE_START);
+    }
+
+    /// Adds a running node, and waits until it votes.
+    void add(NodeId node, Duration limit) throws IOException, InterruptedException {
+        if (!request(addition(node), leader -> leader.voters().contains(node), limit)) {
+            throw new IOException(
+                    "the leader does not list it as a member after " + limit.toSeconds() + " s");
+        }
+    }
+
+    private Change addition(NodeId node) {
+        return new Change.Add(node, host.inside(node).address(TestedSystem.PEER));
+    }
+
+    private static boolean lists(NodeStatus leader, NodeId node) {
+        return leader.voters().contains(node) || leader.learners().contains(node);
+    }
+
+    /// Returns whether the leader has shown the change within the limit.
+    private boolean request(Change change, Predicate<NodeStatus> isDone, Duration limit)
+            throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + limit.toNanos();
+        while (true) {
+            NodeStatus leader = roles.awaitLeader(limit.plus(REQUEST_TIMEOUT));
+            if (isDone.test(leader) || System.nanoTime() > deadline) {
+                return isDone.test(leader);
+            }
+            try {
+                boolean unused =
+                        system.change(host.outside(leader.node()), change, REQUEST_TIMEOUT);
+            } catch (InterruptedException | ClusterException e) {
+                throw e;
+            } catch (Exception mayHaveHappened) {
+                // The next list of members tells.
+            }
+            Thread.sleep(RETRY_INTERVAL);
+        }
+    }
+}

@@ -1,0 +1,584 @@
+package dev.ordeal.nemesis.cluster.supervision;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
+import dev.ordeal.checker.failure.FailureSite;
+import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.client.Padding;
+import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.cluster.ExitWords;
+import dev.ordeal.nemesis.cluster.NodeHost;
+import dev.ordeal.nemesis.cluster.NodeHost.Life;
+import dev.ordeal.nemesis.cluster.RunThreads;
+import dev.ordeal.nemesis.cluster.logs.AssertionFiles;
+import dev.ordeal.nemesis.cluster.logs.Assertions;
+import dev.ordeal.nemesis.cluster.logs.CrashSites;
+import dev.ordeal.nemesis.cluster.logs.FailureReports;
+import dev.ordeal.nemesis.cluster.logs.GrowingFile;
+import dev.ordeal.nemesis.cluster.logs.LastWords;
+import dev.ordeal.nemesis.cluster.logs.LogInvariants;
+import dev.ordeal.nemesis.cluster.logs.LoggedFacts;
+import dev.ordeal.nemesis.cluster.logs.LoggedLeader;
+import dev.ordeal.nemesis.cluster.logs.NodeLog;
+import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.Leadership;
+import dev.ordeal.nemesis.system.LogRules;
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.nemesis.system.TestedSystem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Watches the nodes of a cluster: whether they end although nobody was about to [end][Watched#ending()] them, and whether their logs
+/// report a failure. What it cannot read or check is reported too. Any thread may call its methods.
+public final class NodeWatch implements AutoCloseable {
+    /// A program that reports its failure ends within this time, or not at all. It may have much to write.
+    private static final long TO_END_NANOS = 2_000_000_000L;
+
+    private static final String CAME_BACK = "something started it again";
+
+    /// Until a program has a session of its own, it gets the signals that end this tool. See [Command#detached][dev.ordeal.nemesis.cluster.Command#detached].
+    private static final Set<String> SIGNALLED = Set.of(ExitWords.of(130), ExitWords.of(143));
+
+    private static final String NOT_BEGUN = "a signal ended it before its program began";
+
+    /// So many lines are kept, because a trace of all threads may stand between the reason of an end and the end.
+    private static final int MAX_LINES = 10_000;
+
+    /// Virtual time begins its own lines in a log with this, such as those about a call that it refused.
+    private static final String REMARK = "ordeal: ";
+
+    private static final int MAX_REMARKS = 3;
+
+    /// In Python, Node.js and others, this ends a program with an ordinary exit code.
+    private static final Pattern FAILED_ASSERTION =
+            Pattern.compile("AssertionError|[Aa]ssertion .*failed");
+
+    private static final Pattern NUMBER = Pattern.compile("[0-9]+");
+
+    /// Of the failures that a node logs at about one time, so many are kept; of those that differ only in numbers or traces, fewer.
+    private static final int MAX_PENDING = 20;
+
+    private static final int MAX_ALIKE = 3;
+
+    /// A failure in a log, which is the reason for an end if one follows soon.
+    ///
+    /// @param index of its line in the node's log; negative if it is in another log, or still incomplete
+    /// @param shape the line without its numbers
+    /// @param excuse those that held when it was read
+    /// @param isOnlyLevel whether it is no failure unless an end follows
+    private record Pending(
+            String line, int index, String shape, String excuse, boolean isOnlyLevel, long nanos) {}
+
+    private final NodeHost host;
+    private final ClusterSpec spec;
+    private final List<Pattern> failures;
+
+    /// The failures that count also if the process keeps running.
+    private final List<Pattern> certainFailures;
+
+    private final List<Pattern> allowed;
+    private final Consumer<NodeFailed> listener;
+    public final Assertions assertions;
+    private final LogInvariants invariants;
+    final LoggedLeader leader;
+    private final Map<NodeId, Watched> nodes = new ConcurrentHashMap<>();
+    private final Consumer<String> onFlood;
+    private final AssertionFiles ofClients;
+    private volatile @Nullable Thread thread;
+    private volatile boolean closed;
+    private volatile boolean sleepsWhenIdle;
+
+    /// @param listener is called on any thread
+    /// @param onFlood gets a sentence on any thread, again and again, once a program has written more than is read
+    public NodeWatch(
+            ClusterSpec spec,
+            NodeHost host,
+            Consumer<NodeFailed> listener,
+            Consumer<String> onFlood) {
+        this.spec = spec;
+        this.host = host;
+        LogRules rules = spec.system().logRules().and(spec.failures(), spec.allowed());
+        this.failures = rules.failures().stream().map(LogRules::pattern).toList();
+        List<String> certain = new ArrayList<>(rules.failures());
+        if (isApplication(spec)) {
+            certain.remove(LogRules.LOG_LEVEL);
+        }
+        this.certainFailures = certain.stream().map(LogRules::pattern).toList();
+        this.allowed = rules.allowed().stream().map(LogRules::pattern).toList();
+        this.listener = listener;
+        this.assertions = new Assertions(rules);
+        this.invariants = new LogInvariants(Explorable.of(spec.system()).invariants(), assertions);
+        this.leader =
+                new LoggedLeader(
+                        spec.system() instanceof Leadership led ? led.leaderLines() : List.of());
+        this.onFlood = onFlood;
+        this.ofClients =
+                new AssertionFiles(spec.directory(), assertions, reports(Services.CLIENTS));
+    }
+
+    /// As opposed to a replicated store.
+    private static boolean isApplication(ClusterSpec spec) {
+        TestedSystem system = spec.system();
+        boolean hasOwnLoad =
+                Stream.of(OwnLoad.OPERATIONS, OwnLoad.TESTS)
+                        .anyMatch(load -> system.ownLoad(load).isPresent());
+        return !(system instanceof Leadership)
+                && (system.services(spec.nodes()).all().size() > 1 || hasOwnLoad);
+    }
+
+    public FailureReports reports(String source) {
+        return new FailureReports(source, allowed, host::runOutside, listener, onFlood);
+    }
+
+    public void open() {
+        thread = RunThreads.virtual("watch").start(this::watch);
+    }
+
+    public void sleepWhenIdle() {
+        sleepsWhenIdle = true;
+    }
+
+    public boolean sleepsWhenIdle() {
+        return sleepsWhenIdle;
+    }
+
+    private void watch() {
+        Duration interval = host.watchInterval();
+        while (!closed) {
+            try {
+                if (sleepsWhenIdle) {
+                    host.awaitNews();
+                } else {
+                    Thread.sleep(interval);
+                }
+                lookAtAll(false);
+            } catch (InterruptedException e) {
+                return;
+            } catch (RuntimeException e) {
+                // The engine or a command of the user failed. The next look catches up, unless the
+                // host has reported an incident that ends the run.
+                org.slf4j.LoggerFactory.getLogger(NodeWatch.class).debug("nodes not watched", e);
+            }
+        }
+    }
+
+    public void lookAtAll(boolean wholeLog) {
+        nodes.values().forEach(node -> node.look(wholeLog));
+        ofClients.readNew();
+    }
+
+    /// Returns when the listener knows all that happened up to now.
+    public void settle() throws InterruptedException {
+        nodes.values().forEach(Watched::lookAtRest);
+        ofClients.readAll();
+        long deadline = System.nanoTime() + TO_END_NANOS;
+        while (System.nanoTime() < deadline
+                && nodes.values().stream().anyMatch(Watched::isUnclear)) {
+            Thread.sleep(10);
+            lookAtAll(false);
+        }
+        nodes.values().forEach(Watched::report);
+        Path folder = spec.directory();
+        ClusterException.attempt("write to " + folder, () -> assertions.write(folder));
+    }
+
+    public Watched of(NodeId node) {
+        return nodes.computeIfAbsent(node, Watched::new);
+    }
+
+    public long lastLoggedIndex(NodeId node) {
+        return of(node).facts.lastIndex();
+    }
+
+    /// Notes that a dead node loses its data, so that the numbers in its log may begin again.
+    public void forgetState(NodeId node) {
+        of(node).look(true);
+        invariants.forget(node);
+    }
+
+    public boolean hasEnded(NodeId node) {
+        return of(node).ended;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        Thread watching = thread;
+        if (watching != null) {
+            watching.interrupt();
+        }
+    }
+
+    /// Call it when the nodes have ended.
+    public void trimLogs() {
+        nodes.values().forEach(Watched::trimLog);
+    }
+
+    /// One node, and what becomes of it.
+    public final class Watched {
+        private final NodeId node;
+        private final GrowingFile log;
+        private final FailureReports reports;
+        private final AssertionFiles asserted;
+        private final LoggedFacts facts;
+        private final Map<Path, GrowingFile> companionLogs = new TreeMap<>();
+        private final List<String> life = new ArrayList<>();
+        private final List<String> remarks = new ArrayList<>();
+
+        private final List<Pending> pending = new ArrayList<>();
+        private boolean running;
+
+        /// The number of lines since the log was last silent for long, and when the last one was read.
+        private int recent;
+
+        private long lastLineNanos;
+
+        private boolean endedWithFailure;
+
+        /// Whether the node ended by itself, and was not started again.
+        private volatile boolean ended;
+
+        private final Set<String> excuses = new ConcurrentSkipListSet<>();
+
+        Watched(NodeId node) {
+            this.node = node;
+            this.log =
+                    new GrowingFile(
+                            spec.nodeDirectory(node).resolve("node.log"), System.nanoTime());
+            this.reports = reports(node.name());
+            this.asserted = new AssertionFiles(spec.nodeDirectory(node), assertions, reports);
+            this.facts =
+                    new LoggedFacts(
+                            node.name(),
+                            Explorable.of(spec.system()).invariants(),
+                            spec.nodeDirectory(node),
+                            reports,
+                            assertions);
+            if (spec.services().nodes().size() > 1) {
+                facts.expectElections();
+            }
+        }
+
+        /// From now on, a fault may end this node, or make it write failures to its log.
+        public void excuse(String why) {
+            excuses.add(why);
+        }
+
+        /// The fault is over. What happens from now on has another cause.
+        public void noExcuse(String why) {
+            look(true);
+            excuses.remove(why);
+        }
+
+        /// The node is about to be started.
+        synchronized void starting() {
+            look(true);
+            // A kill may have cut the last line short, so invariants cannot trust it.
+            log.finishLine(this::noteFailure);
+            report();
+            life.clear();
+            remarks.clear();
+            excuses.remove(NOT_BEGUN);
+            asserted.readAndDelete();
+            facts.countStart();
+        }
+
+        /// From now on the node must run.
+        public synchronized void started() {
+            running = true;
+            ended = false;
+        }
+
+        /// The node is about to be ended. If it has ended before, that is reported.
+        synchronized void ending() {
+            look(true);
+            report();
+            running = false;
+        }
+
+        /// How a node ended that did not start, and the line of its log that says why.
+        public synchronized String lastWords() {
+            look(true);
+            String reason = new LastWords(life, this::isFailure).reason(recent);
+            String words =
+                    reason.isEmpty()
+                            ? "it wrote nothing to its log"
+                            : withRemarks(reason) + " (" + log.path + ")";
+            return host.exit(node) + ", " + words;
+        }
+
+        /// Adds the last things that virtual time refused since the node's start: the failure may be ours.
+        private String withRemarks(String reason) {
+            List<String> others = remarks.stream().filter(it -> !reason.contains(it)).toList();
+            List<String> last =
+                    others.subList(Math.max(0, others.size() - MAX_REMARKS), others.size());
+            return last.isEmpty()
+                    ? reason
+                    : reason + ExitWords.BEFORE_REMARKS + String.join("; ", last);
+        }
+
+        /// Whether its last end came with a failure in the log, such as a panic, or with a failed assertion.
+        public synchronized boolean hasCrashed() {
+            return endedWithFailure
+                    || life.reversed().stream()
+                            .filter(line -> !NodeLog.isContinuation(line))
+                            .limit(NodeLog.LINES)
+                            .anyMatch(FAILED_ASSERTION.asPredicate());
+        }
+
+        synchronized boolean isUnclear() {
+            return !pending.isEmpty();
+        }
+
+        /// Also looks at what still lacks its line break.
+        synchronized void lookAtRest() {
+            look(true);
+            noteFailure(log.unfinishedLine());
+            companionLogs.values().forEach(file -> noteFailure(file.unfinishedLine()));
+            host.unfinishedLines(node).forEach(this::noteFailure);
+            asserted.readAll();
+        }
+
+        /// @param wholeLog whether every line up to now is needed
+        synchronized void look(boolean wholeLog) {
+            // A dead process writes no more, so its log is read after the question.
+            Life now = Life.DEAD;
+            if (running) {
+                now = wholeLog ? host.life(node) : host.recentLife(node);
+            }
+            boolean dead = running && !ended && now == Life.DEAD;
+            if (dead) {
+                host.requireNotStoppedFromOutside(node);
+            }
+            boolean back = running && now == Life.RUNNING && host.cameBack(node);
+            if (!dead && !back) {
+                report(failure -> System.nanoTime() - failure.nanos > TO_END_NANOS);
+            }
+            host.fetchLog(node, dead || back || wholeLog);
+            read(dead);
+            if (now != Life.DEAD) {
+                facts.seenRunning(System.nanoTime());
+            }
+            host.companionLogs(node).forEach(this::readCompanionLog);
+            asserted.readNew();
+            if (back && !ended) {
+                String reason = pending.isEmpty() ? "" : pending.getFirst().line;
+                tellEnd(CAME_BACK, reason, isAllowed(CAME_BACK, reason));
+            }
+            ended &= !back;
+            if (!dead) {
+                return;
+            }
+            String exit = host.exit(node);
+            ended = true;
+            endedWithFailure = !pending.isEmpty();
+            // What explains the end does not explain an earlier failure.
+            report(failure -> exit.isEmpty() || !failure.excuse.equals(currentExcuse()));
+            if (life.isEmpty() && SIGNALLED.contains(exit)) {
+                excuse(NOT_BEGUN);
+            }
+            if (!exit.isEmpty()) {
+                tellEnd(exit);
+            }
+        }
+
+        /// An earlier error that is allowed does not excuse a failure after it.
+        private void tellEnd(String exit) {
+            String last = NodeLog.reason(life, this::isFailure);
+            String reason = new LastWords(life, this::isFailure).reason(recent);
+            boolean hasFailed = isFailure(last);
+            tellEnd(exit, reason, isAllowed(exit, last) || (!hasFailed && isAllowed(exit, reason)));
+        }
+
+        /// @param all whether nothing will be added to the log
+        private void read(boolean all) {
+            long now = System.nanoTime();
+            long before = log.consumed();
+            try {
+                Consumer<String> reader = line -> readLine(Padding.removeFrom(line), now);
+                List<String> lines = new ArrayList<>();
+                log.read(now, reader.andThen(lines::add), this::reportRewrite);
+                // The checks rely on a fact never being dated before its line was written. On a
+                // busy machine, much may be written between `now` and the end of the read.
+                long readNanos = host.timesLogs() ? now : System.nanoTime();
+                lines.forEach(line -> facts.read(Padding.removeFrom(line), readNanos));
+                facts.flush();
+                if (all && !log.isFlooded()) {
+                    log.finishLine(reader);
+                }
+                if (log.consumed() != before && !host.timesLogs()) {
+                    // Reports find the lines near an event by this, whatever times the program
+                    // writes.
+                    Path times = log.path.resolveSibling("node.log.times");
+                    String mark = readNanos + " " + log.consumed() + "\n";
+                    Files.writeString(times, mark, CREATE, APPEND);
+                }
+            } catch (IOException e) {
+                reports.unreadable(log, e);
+            } catch (RuntimeException e) {
+                // No caller may take this for a passing failure of the host: lines were lost.
+                throw new AssertionError("checking the log of " + node + " failed", e);
+            }
+            if (log.isFlooded()) {
+                report();
+                reports.flooded(log);
+                trimLog();
+            }
+        }
+
+        private void readCompanionLog(Path path) {
+            long now = System.nanoTime();
+            GrowingFile file =
+                    companionLogs.computeIfAbsent(path, first -> new GrowingFile(path, now));
+            try {
+                file.read(now, this::noteFailure, this::reportRewrite);
+                if (file.isFlooded()) {
+                    reports.flooded(file);
+                    file.trim();
+                }
+            } catch (IOException e) {
+                reports.unreadable(file, e);
+            }
+        }
+
+        synchronized void trimLog() {
+            try {
+                log.trim();
+            } catch (IOException e) {
+                reports.unreadable(log, e);
+            }
+        }
+
+        /// A start script that truncates the log removes only earlier lives, which were read.
+        private void reportRewrite() {
+            if (!life.isEmpty()) {
+                reports.unchecked(
+                        "its log was truncated, so lines may be lost: write to /dev/stdout and /dev/stderr with >> instead of >");
+            }
+        }
+
+        private void readLine(String line, long now) {
+            if (life.size() == 2 * MAX_LINES) {
+                report();
+                life.subList(0, MAX_LINES).clear();
+                remarks.subList(0, Math.max(0, remarks.size() - MAX_REMARKS)).clear();
+            }
+            recent = now - lastLineNanos > TO_END_NANOS ? 1 : recent + 1;
+            lastLineNanos = now;
+            String shown = NodeLog.shown(line);
+            life.add(shown);
+            if (shown.startsWith(REMARK)) {
+                remarks.add(shown.substring(REMARK.length()));
+            }
+            assertions.logged(line, reports.matcher);
+            leader.read(node, pattern -> reports.matcher.find(pattern, line));
+            invariants.read(node, line, reports.matcher).forEach(reports::broken);
+            noteFailure(line, life.size() - 1);
+        }
+
+        private boolean isFailure(String line) {
+            return reports.matcher.findsAny(failures, line, /* inDoubt= */ false);
+        }
+
+        private void noteFailure(String line) {
+            noteFailure(line, -1);
+        }
+
+        private void noteFailure(String line, int index) {
+            if (!isFailure(line) || reports.isAllowed(line)) {
+                return;
+            }
+            report(earlier -> !earlier.excuse.equals(currentExcuse()));
+            String shown = NodeLog.shown(line);
+            String shape = NUMBER.matcher(shown).replaceAll("N");
+            boolean isOnlyLevel =
+                    !reports.matcher.findsAny(certainFailures, line, /* inDoubt= */ true);
+            // Mere levels must not crowd out a failure.
+            List<Pending> earlier =
+                    pending.stream().filter(it -> it.isOnlyLevel == isOnlyLevel).toList();
+            boolean isNew =
+                    earlier.isEmpty()
+                            || (!NodeLog.isContinuation(shown)
+                                    && earlier.size() < MAX_PENDING
+                                    && earlier.stream().filter(it -> it.shape.equals(shape)).count()
+                                            < MAX_ALIKE);
+            if (isNew) {
+                pending.add(
+                        new Pending(
+                                shown,
+                                index,
+                                shape,
+                                currentExcuse(),
+                                isOnlyLevel,
+                                System.nanoTime()));
+            }
+        }
+
+        private String currentExcuse() {
+            return String.join(", ", excuses);
+        }
+
+        /// Reports the failures that were not followed by an end.
+        private synchronized void report() {
+            report(failure -> true);
+        }
+
+        private void report(Predicate<Pending> isDue) {
+            for (Pending due : pending.stream().filter(isDue).toList()) {
+                pending.remove(due);
+                FailureSite site = sites().ofLine(due.index, due.line);
+                String excuse =
+                        due.isOnlyLevel && due.excuse.isEmpty() ? NodeFailed.LOG_LEVEL : due.excuse;
+                reports.once(due.shape + site.frame(), failure("", due.line, excuse, site));
+            }
+        }
+
+        private boolean isAllowed(String exit, String reason) {
+            return reports.isAllowed(exit) || (!reason.isEmpty() && reports.isAllowed(reason));
+        }
+
+        /// The failures just before an end are its last words, unless they have a trace that leads elsewhere.
+        private void tellEnd(String exit, String reason, boolean permitted) {
+            CrashSites sites = sites();
+            FailureSite site = sites.ofEnd(exit, reason, recent);
+            report(earlier ->
+                    sites.hasTrace(earlier.index)
+                            && !sites.ofLine(earlier.index, earlier.line).equals(site));
+            pending.clear();
+            listener.accept(failure(exit, reason, permitted ? "allowed" : currentExcuse(), site));
+        }
+
+        private CrashSites sites() {
+            return new CrashSites(life, this::isFailure);
+        }
+
+        private NodeFailed failure(String exit, String reason, String excuse, FailureSite site) {
+            return new NodeFailed(
+                    System.nanoTime(),
+                    node.name(),
+                    exit,
+                    withRemarks(reason),
+                    NodeLog.around(life, reason),
+                    excuse,
+                    site.in(spec.services().of(node).name()));
+        }
+    }
+}
