@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.cluster.NodeDisks;
 import dev.ordeal.nemesis.cluster.NodeHost;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.cluster.ProbeResult;
+import dev.ordeal.nemesis.cluster.disks.LoopDisks;
 import dev.ordeal.nemesis.fault.Impairment;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.system.Claims;
@@ -225,7 +226,7 @@ final class ProberTest {
 
         @Override
         public NodeDisks disks(Path directory) {
-            throw new UnsupportedOperationException();
+            return new LoopDisks(this, directory);
         }
 
         @Override
