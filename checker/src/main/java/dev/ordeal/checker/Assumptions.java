@@ -22,6 +22,10 @@ final class Assumptions {
     static final String MISTAKES = "mistakes";
     static final String GAPS = "gaps";
     static final String STOPPED_EARLY = "stoppedEarly";
+    static final String PLANNED_STRIKES = "planned";
+    static final String TRIED_STRIKES = "strikes";
+    static final String PLANNED_OPERATIONS = "arrivals";
+    static final String MISSED_OPERATIONS = "missedArrivals";
 
     private final RunRecord run;
     private final History history;
@@ -136,12 +140,12 @@ final class Assumptions {
         figures.put("completed", operations.succeeded() + operations.refused());
         figures.put("succeeded", operations.succeeded());
         figures.put("refused", operations.refused());
-        figures.put("planned", faults.planned());
-        figures.put("strikes", faults.struck());
+        figures.put(PLANNED_STRIKES, faults.planned());
+        figures.put(TRIED_STRIKES, faults.struck());
         figures.put("effective", faults.effective());
         load.ifPresent(ended -> {
-            figures.put("arrivals", ended.arrivals());
-            figures.put("missedArrivals", ended.missed());
+            figures.put(PLANNED_OPERATIONS, ended.arrivals());
+            figures.put(MISSED_OPERATIONS, ended.missed());
             figures.put(STOPPED_EARLY, ended.isEarly());
         });
         if (!history.notes().isEmpty()) {

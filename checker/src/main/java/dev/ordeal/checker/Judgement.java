@@ -85,6 +85,19 @@ public record Judgement(List<Finding> findings) {
         return Boolean.TRUE.equals(figureOfRun(Assumptions.STOPPED_EARLY));
     }
 
+    @Internal
+    public PlanCounts planCounts() {
+        return new PlanCounts(
+                countOfRun(Assumptions.PLANNED_OPERATIONS),
+                countOfRun(Assumptions.MISSED_OPERATIONS),
+                countOfRun(Assumptions.PLANNED_STRIKES),
+                countOfRun(Assumptions.TRIED_STRIKES));
+    }
+
+    private int countOfRun(String name) {
+        return figureOfRun(name) instanceof Number count ? count.intValue() : 0;
+    }
+
     /// A sentence for each failure of the run's environment.
     @Internal
     public List<String> incidents() {

@@ -1,5 +1,6 @@
 package dev.ordeal.results.report;
 
+import dev.ordeal.checker.PlanCounts;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
@@ -14,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -56,31 +56,25 @@ final class Findings {
                 && !judgement.violated().isEmpty();
     }
 
-    /// The warnings of the checks, and what of the plan was hardly tried, each in a sentence.
-    static List<String> weaknesses(Judgement judgement) {
-        List<String> weak = new ArrayList<>();
-        for (Finding finding : judgement.findings()) {
-            weak.addAll(finding.details().warnings());
-            Map<String, Object> figures = finding.details().figures();
-            if (figures.get("arrivals") instanceof Integer planned
-                    && figures.get("missedArrivals") instanceof Integer missed
-                    && 2 * missed > planned) {
-                weak.add(
-                        String.format(
-                                Locale.ROOT,
-                                "only %,d of %,d planned operations were tried, because every client was busy: use more clients or a lower rate",
-                                planned - missed,
-                                planned));
-            }
-            if (figures.get("planned") instanceof Integer planned
-                    && figures.get("strikes") instanceof Integer struck
-                    && 2 * struck < planned
-                    && !Objects.equals(figures.get("stoppedEarly"), true)) {
-                String tried = "only " + struck + " of " + planned + " planned faults were tried";
-                weak.add(tried + ": run longer");
-            }
+    /// Lists the warnings of the checks, and warns if the run has tried less than half of its planned operations or faults.
+    static List<String> listWarnings(Judgement judgement) {
+        List<String> warnings = new ArrayList<>();
+        judgement.findings().forEach(finding -> warnings.addAll(finding.details().warnings()));
+        PlanCounts counts = judgement.planCounts();
+        if (2 * counts.missedOperations() > counts.plannedOperations()) {
+            warnings.add(
+                    String.format(
+                            Locale.ROOT,
+                            "only %,d of %,d planned operations were tried, because every client was busy: use more clients or a lower rate",
+                            counts.triedOperations(),
+                            counts.plannedOperations()));
         }
-        return weak;
+        if (2 * counts.triedStrikes() < counts.plannedStrikes() && !judgement.wasCutShort()) {
+            warnings.add(
+                    "only %s of %s planned faults were tried: run longer"
+                            .formatted(counts.triedStrikes(), counts.plannedStrikes()));
+        }
+        return warnings;
     }
 
     /// The evidence, or the progress of an undecided check.

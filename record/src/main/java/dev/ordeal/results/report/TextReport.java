@@ -164,7 +164,7 @@ public final class TextReport {
         if (!judgement.violated().isEmpty()) {
             return List.of();
         }
-        return Findings.weaknesses(judgement).stream().map(weak -> "Warning: " + weak).toList();
+        return Findings.listWarnings(judgement).stream().map("Warning: "::concat).toList();
     }
 
     private void line(String line) {
