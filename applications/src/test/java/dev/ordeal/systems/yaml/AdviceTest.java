@@ -106,19 +106,7 @@ final class AdviceTest {
                     two words                | two words
                     """)
     void aCommandLineInArgsIsSplitIntoArguments(String typed, String arguments) throws IOException {
-        NodeId node = new NodeId("n1");
-        SortedMap<String, Address> ports =
-                new TreeMap<>(Map.of("client", new Address("127.0.0.1", 8000)));
-        Placement place =
-                new Placement(
-                        node,
-                        new TreeSet<>(Set.of(node)),
-                        new TreeMap<>(Map.of(node, ports)),
-                        ports,
-                        directory.resolve("n1"),
-                        null,
-                        false,
-                        true);
+        Placement place = Placements.placeSingleNode(8000, directory);
 
         List<String> command =
                 read("bootstrap: {args: '%s'}".formatted(typed)).launch(place).command();

@@ -110,19 +110,7 @@ final class FlowsTest {
     }
 
     private Placement place() {
-        NodeId node = new NodeId("n1");
-        SortedMap<String, Address> ports =
-                new TreeMap<>(
-                        Map.of("client", new Address("127.0.0.1", server.getAddress().getPort())));
-        return new Placement(
-                node,
-                new TreeSet<>(Set.of(node)),
-                new TreeMap<>(Map.of(node, ports)),
-                ports,
-                directory.resolve("n1"),
-                null,
-                false,
-                true);
+        return Placements.placeSingleNode(server.getAddress().getPort(), directory);
     }
 
     private Completion invoke(

@@ -101,20 +101,7 @@ final class OperationsTest {
     private Completion invoke(String text, Operation operation, String... prepared)
             throws Exception {
         responses.addAll(List.of(prepared));
-        NodeId node = new NodeId("n1");
-        SortedMap<String, Address> ports =
-                new TreeMap<>(
-                        Map.of("client", new Address("127.0.0.1", server.getAddress().getPort())));
-        Placement place =
-                new Placement(
-                        node,
-                        new TreeSet<>(Set.of(node)),
-                        new TreeMap<>(Map.of(node, ports)),
-                        ports,
-                        directory.resolve("n1"),
-                        null,
-                        false,
-                        true);
+        Placement place = Placements.placeSingleNode(server.getAddress().getPort(), directory);
         try (Client client = system(text).open(place, 0)) {
             return client.invoke(operation, Duration.ofMinutes(1));
         }
