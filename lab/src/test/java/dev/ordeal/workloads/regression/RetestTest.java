@@ -2,6 +2,7 @@ package dev.ordeal.workloads.regression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.UndecidedReason;
@@ -145,6 +146,24 @@ final class RetestTest {
                 .isEqualTo(Retest.Answer.OTHER_VIOLATION);
         assertThat(retest().run(Regression.of(violated.planting(null), null)).sentence())
                 .isEqualTo("VALID: not found again in 8 tries");
+    }
+
+    @Test
+    void aRunIsKeptForTheViolationWithWhichItsReportBegins() {
+        String register = "linearizable register";
+        Judgement judgement =
+                new Judgement(
+                        Stream.of("commit", register)
+                                .map(check -> new Finding(check, new Verdict.Violated(check, List.of()), Map.of()))
+                                .toList());
+        TriageNotes ofRegister = new TriageNotes(false, "", null, register, true);
+
+        assertThat(Regression.findReportedBug(plan(), judgement, TriageNotes.NONE))
+                .map(BugId::check)
+                .contains("commit");
+        assertThat(Regression.findReportedBug(plan(), judgement, ofRegister))
+                .map(BugId::check)
+                .contains(register);
     }
 
     @Test

@@ -68,14 +68,7 @@ public record Regression(
                                 .filter(check -> !record.checks().contains(check))
                                 .toList());
         Judgement judgement = StoredFindings.judge(run, record);
-        String triagedId = TriageNotes.read(run).bugId();
-        BugId bug =
-                BugId.allIn(judged, judgement).stream()
-                        .flatMap(each -> Stream.of(each, each.notShrunk()))
-                        .filter(each -> each.id().equals(triagedId))
-                        .findFirst()
-                        .or(() -> BugId.first(judged, judgement))
-                        .orElse(null);
+        BugId bug = findReportedBug(judged, judgement, TriageNotes.read(run)).orElse(null);
         return new Regression(
                 judged,
                 bug,
@@ -85,6 +78,18 @@ public record Regression(
                         ? null
                         : exposureOf(new Violation(bug, judged, judgement), run, record.history())
                                 .orElse(null));
+    }
+
+    /// Finds the bug with which the report of a run begins: the one that triage has named, or else that of the verdict.
+    static Optional<BugId> findReportedBug(
+            Scenario plan, Judgement judgement, TriageNotes notes) {
+        String triagedCheck = notes.check();
+        Judgement reported = triagedCheck == null ? judgement : judgement.startingWith(triagedCheck);
+        return BugId.allIn(plan, judgement).stream()
+                .flatMap(each -> Stream.of(each, each.notShrunk()))
+                .filter(each -> each.id().equals(notes.bugId()))
+                .findFirst()
+                .or(() -> BugId.ofHeadline(plan, reported));
     }
 
     private static Optional<Exposure> exposureOf(

@@ -55,6 +55,11 @@ public record BugId(
         return violated.stream().flatMap(finding -> in(plan, finding)).findFirst();
     }
 
+    /// The bug that the sentence of the verdict describes. It differs from [#first] only if an internal check is violated.
+    public static Optional<BugId> ofHeadline(Scenario plan, Judgement judgement) {
+        return judgement.violated().stream().flatMap(finding -> in(plan, finding)).findFirst();
+    }
+
     /// The bugs of a run that may be independent, so that a known one hides no other: each crash, each failed test, each finding of a user's
     /// check, the first anomaly in the history, and a lack of progress. Further anomalies are usually consequences, and so is a lack of
     /// progress after a node has ended, and everything after a mistake that was seen inside a node.
