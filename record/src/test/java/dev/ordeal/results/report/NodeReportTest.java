@@ -164,6 +164,23 @@ final class NodeReportTest {
                 .contains("\"lastNanos\":50000000,\"isConfirmed\":false");
     }
 
+    @ParameterizedTest
+    @CsvSource({"n2, 190, 1 fault", "n2, 195, 1 fault", "n2, 196, 2 faults", "n1, 190, 2 faults"})
+    void aFaultWithinAnEqualOneIsNotListed(String node, long end, String count) throws IOException {
+        run.withStaleRead();
+        String first = "'strike':1,'fault':'pause one','nodes':['n2'],'phase':";
+        String second = "'strike':2,'fault':'pause one','nodes':['" + node + "'],'phase':";
+        run.nemesis(150, "pause", first + "'strike'");
+        run.nemesis(151, "pause", first + "'probe','effective':true");
+        run.nemesis(152, "pause", second + "'strike'");
+        run.nemesis(153, "pause", second + "'probe','effective':true");
+        run.nemesis(end, "pause", second + "'heal'");
+        run.nemesis(195, "pause", first + "'heal'");
+
+        assertThat(run.report("virtual", REGISTER).brief())
+                .contains(count + " came before the violation");
+    }
+
     @Test
     void faultsAtOtherNodesAreListedOnlyIfShrinkingKeptThem() throws IOException {
         run.withStaleRead().withFastClock().strike(280, "pause", "one", "n3");

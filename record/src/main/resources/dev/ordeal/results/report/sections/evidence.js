@@ -231,7 +231,7 @@
       thinBars(process, y + 14);
       y += 22;
     }
-    const strikes = run.strikes.filter((s) => !s.skipped && s.from <= one.to && s.to >= one.from);
+    const strikes = run.strikes.filter((s) => !s.skipped && !run.coveredStrikes.includes(s.id) && s.from <= one.to && s.to >= one.from);
     if (strikes.length) {
       body.append(svg("line", { x1: 0, x2: width, y1: y, y2: y, stroke: color("grid") }));
       body.append(svg("text", { x: 14, y: y + 17, "font-size": 11.5, fill: color("muted") }, narrow ? "faults" : "faults in force"));
