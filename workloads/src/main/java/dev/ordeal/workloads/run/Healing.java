@@ -227,7 +227,7 @@ final class Healing {
     private UntilAnswered buildFinalReads() {
         Collection<Operation> reads = readsOfKeysInUse();
         List<NodeId> nodes = nodesToRead();
-        UntilAnswered batch = new UntilAnswered(workload, clients);
+        UntilAnswered batch = new UntilAnswered(workload, clients).backingOff();
         int rounds =
                 workload.own().isPresent() ? 1 : FINAL_READS; // The user's may change something.
         for (int round = 0; nodes.isEmpty() && round < rounds; round++) {

@@ -230,7 +230,7 @@ final class RunKeys {
     }
 
     private CompletableFuture<Boolean> readBatch(List<String> keys, List<NodeId> nodes) {
-        UntilAnswered batch = new UntilAnswered(spec.workload(), clients);
+        UntilAnswered batch = new UntilAnswered(spec.workload(), clients).backingOff();
         int client = 0;
         for (Operation read : readsOf(keys).toList()) {
             if (nodes.isEmpty()) {

@@ -18,11 +18,20 @@ import org.jspecify.annotations.Nullable;
 /// Operations that must all succeed, such as the final reads of every key. It repeats a failed one as a new operation. Those of one name have succeeded
 /// before those of the next begin.
 final class UntilAnswered {
+    /// After this many failures without a success, the system is unlikely to answer any of the operations soon.
+    private static final int MAX_FAILURES_IN_A_ROW = 100;
+
+    /// From then on, one operation is repeated at every so many calls of [#advance].
+    private static final int ADVANCES_PER_RETRY = 5;
+
     private final Workload workload;
     private final Clients clients;
     private final SequencedMap<String, List<Next>> later = new LinkedHashMap<>();
     private final Deque<Next> due = new ArrayDeque<>();
-    private final List<Next> failed = new ArrayList<>();
+    private final Deque<Next> failed = new ArrayDeque<>();
+    private boolean backsOff;
+    private int failuresInARow;
+    private int advances;
 
     /// @param client the preferred client, if any node will do
     /// @param node the node that must answer; null: any
@@ -31,6 +40,13 @@ final class UntilAnswered {
     UntilAnswered(Workload workload, Clients clients) {
         this.workload = workload;
         this.clients = clients;
+    }
+
+    /// Makes it repeat only a few operations per second while all of them fail. Otherwise a system that answers every read with an
+    /// immediate error gets thousands of requests per second, for as long as the run waits. One success ends the back-off.
+    UntilAnswered backingOff() {
+        backsOff = true;
+        return this;
     }
 
     void add(Operation operation, int client) {
@@ -47,13 +63,21 @@ final class UntilAnswered {
 
     /// Begins all operations for which a client is free. Call it repeatedly until it returns true: then all have succeeded.
     boolean advance() {
-        due.addAll(failed);
-        failed.clear();
-        if (due.isEmpty() && clients.idle() && !later.isEmpty()) {
+        requeueFailed();
+        if (due.isEmpty() && failed.isEmpty() && clients.idle() && !later.isEmpty()) {
             due.addAll(later.pollFirstEntry().getValue());
         }
         beginWhileFree();
         return later.isEmpty() && due.isEmpty() && failed.isEmpty() && clients.idle();
+    }
+
+    private void requeueFailed() {
+        if (!backsOff || failuresInARow < MAX_FAILURES_IN_A_ROW) {
+            due.addAll(failed);
+            failed.clear();
+        } else if (++advances % ADVANCES_PER_RETRY == 0 && !failed.isEmpty()) {
+            due.add(failed.removeFirst());
+        }
     }
 
     private void beginWhileFree() {
@@ -67,7 +91,7 @@ final class UntilAnswered {
                             : freeByNode.computeIfAbsent(next.node, clients.pool::freeAt);
             if (free.isPresent()) {
                 freeByNode.clear();
-                clients.send(free.get(), next.operation, result -> ended(next, result));
+                clients.send(free.get(), next.operation, result -> noteResult(next, result));
                 continue;
             }
             waiting.add(next);
@@ -78,8 +102,10 @@ final class UntilAnswered {
         waiting.reversed().forEach(due::addFirst);
     }
 
-    private void ended(Next next, CallResult result) {
-        if (!result.isAnswerIn(workload)) {
+    private void noteResult(Next next, CallResult result) {
+        boolean isAnswered = result.isAnswerIn(workload);
+        failuresInARow = isAnswered ? 0 : failuresInARow + 1;
+        if (!isAnswered) {
             failed.add(new Next(next.operation, next.client + 1, next.node));
         } else if (result.completion() instanceof Completion.Ok seen && workload.readAgain(seen)) {
             due.addFirst(next);
