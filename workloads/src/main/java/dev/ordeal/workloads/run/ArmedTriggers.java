@@ -24,14 +24,14 @@ final class ArmedTriggers {
     }
 
     /// Completes with the node that has reached the event, while it is held there; empty if the load was over first.
-    CompletableFuture<Optional<NodeId>> reached(Trigger trigger, long fromNanos) {
+    CompletableFuture<Optional<NodeId>> awaitReached(Trigger trigger, long fromNanos) {
         return armed.computeIfAbsent(
                 new Awaited(trigger.undelayed(), fromNanos),
-                awaited -> reached(trigger, fromNanos, over));
+                awaited -> awaitReached(trigger, fromNanos, over));
     }
 
     /// The same for one caller, who gives up when `bound` completes.
-    CompletableFuture<Optional<NodeId>> reached(
+    CompletableFuture<Optional<NodeId>> awaitReached(
             Trigger trigger, long fromNanos, CompletableFuture<?> bound) {
         CompletableFuture<Optional<NodeId>> reached = new CompletableFuture<>();
         Cancellable breakpoint =

@@ -37,7 +37,7 @@ record Bursts(LoadTime load, RecoveryWait recovery, Striker striker) {
                         && strikes.stream().anyMatch(strike -> strike.course() == null);
         Iterator<Burst> bursts = split(strikes).iterator();
         return striker.strike(bursts.next().strikes, loadStartNanos)
-                .thenCompose(lifted -> afterRecovery(bursts, loadStartNanos))
+                .thenCompose(lifted -> runAfterRecovery(bursts, loadStartNanos))
                 .thenCompose(lifted ->
                         awaitsLastRecovery ? recovery.await(load, 0) : completedFuture(null));
     }
@@ -59,7 +59,7 @@ record Bursts(LoadTime load, RecoveryWait recovery, Striker striker) {
         return bursts;
     }
 
-    private CompletableFuture<Void> afterRecovery(Iterator<Burst> bursts, long loadStartNanos) {
+    private CompletableFuture<Void> runAfterRecovery(Iterator<Burst> bursts, long loadStartNanos) {
         if (load.isOver() || !bursts.hasNext()) {
             return completedFuture(null);
         }
@@ -70,6 +70,6 @@ record Bursts(LoadTime load, RecoveryWait recovery, Striker striker) {
                     long origin = earliest - burst.strikes.getFirst().atNanos();
                     return striker.strike(burst.strikes, Math.max(loadStartNanos, origin));
                 })
-                .thenCompose(lifted -> afterRecovery(bursts, loadStartNanos));
+                .thenCompose(lifted -> runAfterRecovery(bursts, loadStartNanos));
     }
 }

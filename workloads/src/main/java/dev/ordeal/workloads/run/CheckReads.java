@@ -98,13 +98,13 @@ final class CheckReads {
         Optional<ClientSlot> client =
                 owner(read).or(() -> clients.free(nextClient, operation)).filter(ClientSlot::free);
         if (client.isPresent()) {
-            clients.send(client.get(), operation, result -> completed(queue, result));
+            clients.send(client.get(), operation, result -> noteResult(queue, result));
         } else {
             var unused = scheduler.after(POLL_NANOS, () -> sendNext(queue));
         }
     }
 
-    private void completed(Deque<DeclaredCheck.Read> queue, CallResult result) {
+    private void noteResult(Deque<DeclaredCheck.Read> queue, CallResult result) {
         DeclaredCheck.Read read = queue.removeFirst();
         boolean isAnswered = result.completion() instanceof Completion.Ok;
         if (isAnswered) {

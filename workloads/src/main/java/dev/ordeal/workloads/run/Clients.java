@@ -191,7 +191,7 @@ final class Clients implements AutoCloseable {
     private void recordFlow(Map<String, @Nullable Object> flow) {
         if (open.values().stream()
                 .anyMatch(call -> Objects.equals(call.process, flow.get("process")))) {
-            recorder.flow(flow);
+            recorder.recordFlow(flow);
         }
     }
 
@@ -318,7 +318,7 @@ final class Clients implements AutoCloseable {
                             scheduler.after(
                                     0,
                                     () ->
-                                            retries.after(
+                                            retries.repeatAfter(
                                                     DeepResults.storable(answer), call, onOutcome));
                 };
         Duration timeout = timeout(call.operation).plus(extra);

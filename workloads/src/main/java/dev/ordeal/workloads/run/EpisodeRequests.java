@@ -48,7 +48,7 @@ final class EpisodeRequests {
         triggers = new ArmedTriggers(cluster, load.over());
     }
 
-    CompletableFuture<Void> inTurn(List<Request> requests) {
+    CompletableFuture<Void> sendInTurn(List<Request> requests) {
         return Futures.inTurn(requests, request -> send(request, 0));
     }
 
@@ -56,10 +56,10 @@ final class EpisodeRequests {
     ///
     /// @param extraNanos how much longer than usual the client waits for the answer
     CompletableFuture<CallResult> send(Request request, long extraNanos) {
-        return load.waitFor(request.delayNanos()).thenCompose(due -> whenFree(request, extraNanos));
+        return load.waitFor(request.delayNanos()).thenCompose(due -> sendWhenFree(request, extraNanos));
     }
 
-    private CompletableFuture<CallResult> whenFree(Request request, long extraNanos) {
+    private CompletableFuture<CallResult> sendWhenFree(Request request, long extraNanos) {
         ClientSlot client =
                 clients.pool.ofEpisode(request.client(), request.operation()).orElse(null);
         if (load.isOver() || client == null) {
@@ -67,7 +67,7 @@ final class EpisodeRequests {
                     new CallResult(new Completion.Failed("it was not sent"), Responses.NONE));
         }
         if (!client.free()) {
-            return load.waitFor(POLL_NANOS).thenCompose(later -> whenFree(request, extraNanos));
+            return load.waitFor(POLL_NANOS).thenCompose(later -> sendWhenFree(request, extraNanos));
         }
         sent++;
         CompletableFuture<CallResult> outcome = new CompletableFuture<>();
@@ -104,7 +104,7 @@ final class EpisodeRequests {
         if (cluster.isExact()) {
             recovery.events()
                     .forEach(event ->
-                            events.put(event, triggers.reached(event, load.nanos(), over)));
+                            events.put(event, triggers.awaitReached(event, load.nanos(), over)));
         }
         return repeat(limitNanos, () -> probe(recovery, events))
                 .whenComplete((problem, failure) -> over.complete(null));

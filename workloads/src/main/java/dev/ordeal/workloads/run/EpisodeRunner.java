@@ -133,7 +133,7 @@ final class EpisodeRunner {
         private CompletableFuture<Void> experiment() {
             openedKeys.add(episode.key());
             long answeredBefore = clients.ok;
-            return requests.inTurn(episode.before())
+            return requests.sendInTurn(episode.before())
                     .thenCompose(prepared -> {
                         requestsNanos = recorder.now();
                         Disruption disruption = episode.disruption();
@@ -236,11 +236,11 @@ final class EpisodeRunner {
 
         private CompletableFuture<Void> read() {
             afterNanos = recorder.now();
-            return requests.inTurn(episode.after())
+            return requests.sendInTurn(episode.after())
                     .thenCompose(ended -> load.waitFor(episode.pauseNanos()))
                     .thenCompose(later -> {
                         readsNanos = recorder.now();
-                        return requests.inTurn(episode.reads());
+                        return requests.sendInTurn(episode.reads());
                     });
         }
 

@@ -56,21 +56,21 @@ final class FinalRounds {
         return programs == null
                 ? last.get()
                         .thenCompose(done ->
-                                round(
+                                runRound(
                                         schedule,
                                         schedule.first(),
                                         () -> CompletableFuture.completedFuture(null)))
-                : round(schedule, schedule.first(), last);
+                : runRound(schedule, schedule.first(), last);
     }
 
-    private CompletableFuture<Void> round(
+    private CompletableFuture<Void> runRound(
             ReadSchedule schedule,
             ReadSchedule.Step step,
             Supplier<CompletableFuture<Void>> repeated) {
         draft.hold();
         return repeated.get()
                 .thenCompose(done -> read(step.checks()))
-                .thenCompose(done -> goOn(schedule, repeated));
+                .thenCompose(done -> runNextStep(schedule, repeated));
     }
 
     private CompletableFuture<Void> read(List<DeclaredCheck> checks) {
@@ -87,16 +87,16 @@ final class FinalRounds {
         return reads.get().run(required).thenCompose(done -> reads.get().runOnce(optional));
     }
 
-    private CompletableFuture<Void> goOn(
+    private CompletableFuture<Void> runNextStep(
             ReadSchedule schedule, Supplier<CompletableFuture<Void>> repeated) {
-        ReadSchedule.Step step = schedule.next(this::findings).orElse(null);
+        ReadSchedule.Step step = schedule.next(this::judgeDraft).orElse(null);
         if (step == null) {
             draft.commit();
             return CompletableFuture.completedFuture(null);
         }
         return step.before()
-                .map(wait -> waitFor(wait).thenCompose(later -> round(schedule, step, repeated)))
-                .orElseGet(() -> read(step.checks()).thenCompose(done -> goOn(schedule, repeated)));
+                .map(wait -> waitFor(wait).thenCompose(later -> runRound(schedule, step, repeated)))
+                .orElseGet(() -> read(step.checks()).thenCompose(done -> runNextStep(schedule, repeated)));
     }
 
     private CompletableFuture<Void> waitFor(ReadSchedule.Wait wait) {
@@ -108,7 +108,7 @@ final class FinalRounds {
                 .thenRun(() -> recorder.add(now -> LateWork.event(now, wait.note())));
     }
 
-    private List<Finding> findings() {
+    private List<Finding> judgeDraft() {
         History history = draft.history();
         List<Finding> findings = new ArrayList<>();
         declared.forEach(check -> findings.add(check.judge(history, patience.ofDeclared())));

@@ -27,7 +27,7 @@ final class ImpactMeter {
 
     /// Call it before the injection: a node may send a single request into a cut, and then wait.
     CompletableFuture<Void> begin() {
-        return traffic()
+        return readTraffic()
                 .thenAccept(counters -> {
                     trafficBefore = counters;
                     noteInForce();
@@ -46,10 +46,10 @@ final class ImpactMeter {
                                 skew.rate(),
                                 skew.aheadNanos(cluster.scheduler().nanos() - inForceNanos))
                         : null;
-        return traffic().thenApply(after -> new StrikeImpact(compare(after), strength(), clock));
+        return readTraffic().thenApply(after -> new StrikeImpact(compare(after), strength(), clock));
     }
 
-    private CompletableFuture<Map<Link, Long>> traffic() {
+    private CompletableFuture<Map<Link, Long>> readTraffic() {
         return links().isEmpty() ? completedFuture(Map.of()) : cluster.traffic();
     }
 

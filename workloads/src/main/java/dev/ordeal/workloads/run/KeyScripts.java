@@ -81,7 +81,7 @@ final class KeyScripts {
     /// Empty if no operation is left.
     List<Script> newBatch() {
         List<Script> batch = new ArrayList<>();
-        for (List<String> path : paths.all()) {
+        for (List<String> path : paths.listPaths()) {
             for (int lane = 0; lane < lanes; lane++) {
                 batch.add(newScript(lane, path));
             }

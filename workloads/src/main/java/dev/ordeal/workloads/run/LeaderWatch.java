@@ -32,7 +32,7 @@ final class LeaderWatch {
 
     /// Nobody is known to lead before the first answer.
     void start() {
-        nobody();
+        recordNoLeader();
         poll();
     }
 
@@ -40,7 +40,7 @@ final class LeaderWatch {
         RunThreads.supervise(
                 cluster.scheduler(),
                 cluster.leaders()
-                        .thenAccept(this::saw)
+                        .thenAccept(this::noteLeaders)
                         .whenComplete((done, failure) -> endRunAt(failure)));
     }
 
@@ -60,9 +60,9 @@ final class LeaderWatch {
         }
     }
 
-    private void saw(List<NodeStatus> leaders) {
+    private void noteLeaders(List<NodeStatus> leaders) {
         if (!stopped && (cluster.tellsLeaders() || !cluster.sleepsWhenIdle())) {
-            NodeStatus.newestLeader(leaders).ifPresentOrElse(this::seen, this::nobody);
+            NodeStatus.newestLeader(leaders).ifPresentOrElse(this::recordLeader, this::recordNoLeader);
             // A search pays for each question, and its strikes ask for themselves.
             int factor = cluster.sleepsWhenIdle() ? 20 : 4;
             long interval =
@@ -73,7 +73,7 @@ final class LeaderWatch {
         }
     }
 
-    private void nobody() {
+    private void recordNoLeader() {
         if (recordsGaps && !gap) {
             long term = last.map(NodeStatus::term).orElse(0L);
             recorder.add(now -> new LeaderSeen(now, null, term));
@@ -81,7 +81,7 @@ final class LeaderWatch {
         }
     }
 
-    private void seen(NodeStatus leader) {
+    private void recordLeader(NodeStatus leader) {
         boolean isSame =
                 last.filter(it -> it.node().equals(leader.node()) && it.term() == leader.term())
                         .isPresent();

@@ -65,7 +65,7 @@ public final class OldData {
     /// Which keys the run uses.
     enum Keys {
         PLANNED,
-        /// Those with a tag. A trial has shown that the system has them.
+        /// Keys with a tag. A trial has shown that the system has them.
         TAGGED,
         /// The planned ones after a reset. Other keys may still have old data.
         RESET
@@ -93,7 +93,7 @@ public final class OldData {
                 .findFirst();
     }
 
-    /// The same for this run, once it has started.
+    /// Returns what this run has done about old data; empty if it has found none so far.
     Optional<String> note() {
         return Optional.ofNullable(note);
     }

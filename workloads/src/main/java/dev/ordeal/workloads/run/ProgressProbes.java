@@ -80,10 +80,10 @@ final class ProgressProbes {
         if (scheduler.nanos() >= deadlineNanos) {
             return completedFuture(null);
         }
-        List<Probe> open = probes(clients.answers.stuckKinds(healedNanos));
+        List<Probe> open = createProbes(clients.answers.stuckKinds(healedNanos));
         Predicate<CallResult> isFinal =
                 result -> result.isAnswerIn(workload) || result.isRejection();
-        return repeat(deadlineNanos, () -> round(open, isFinal, probe -> {}));
+        return repeat(deadlineNanos, () -> sendRound(open, isFinal, probe -> {}));
     }
 
     /// Waits for operations of the end that have failed since this time, if their kind has worked before.
@@ -108,14 +108,14 @@ final class ProgressProbes {
     /// Probes each key whose last operation of some kind got no answer. That operation may have left a lock, which operations on other
     /// keys do not notice. Call it after the last read of any check.
     CompletableFuture<Void> probeKeys() {
-        List<Probe> open = probes(clients.answers.stuckKeys(healedNanos));
+        List<Probe> open = createProbes(clients.answers.stuckKeys(healedNanos));
         if (open.isEmpty()) {
             return completedFuture(null);
         }
         recorder.stopRecordingOperations();
         return repeat(
                         Math.max(deadlineNanos, scheduler.nanos() + stepNanos),
-                        () -> round(open, end -> !end.isUnserved(), this::record))
+                        () -> sendRound(open, end -> !end.isUnserved(), this::record))
                 .thenRun(() -> open.forEach(this::record));
     }
 
@@ -123,7 +123,7 @@ final class ProgressProbes {
         return workload.own().orElseThrow();
     }
 
-    private List<Probe> probes(List<Target> targets) {
+    private List<Probe> createProbes(List<Target> targets) {
         return new ArrayList<>(
                 targets.stream()
                         .filter(target ->
@@ -164,7 +164,7 @@ final class ProgressProbes {
     }
 
     /// Sends each open probe once, one at a time, and removes those with a final outcome. Completes with true if none is left.
-    private CompletableFuture<Boolean> round(
+    private CompletableFuture<Boolean> sendRound(
             List<Probe> open, Predicate<CallResult> isFinal, Consumer<Probe> onAnswer) {
         CompletableFuture<Void> earlier = completedFuture(null);
         for (Probe probe : List.copyOf(open)) {

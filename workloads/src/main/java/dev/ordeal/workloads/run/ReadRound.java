@@ -85,14 +85,14 @@ final class ReadRound {
                 return;
             }
             Operation read = queue.due.removeFirst();
-            clients.begin(client.get(), read, completion -> ended(queue, read, completion));
+            clients.begin(client.get(), read, completion -> noteCompletion(queue, read, completion));
             if (queue.failuresInARow > 0) {
                 return; // A failing node gets one read at a time.
             }
         }
     }
 
-    private void ended(NodeQueue queue, Operation read, Completion completion) {
+    private void noteCompletion(NodeQueue queue, Operation read, Completion completion) {
         lastCompletionNanos = scheduler.nanos();
         if (completion instanceof Completion.Ok ok) {
             answers.computeIfAbsent(read, first -> new HashSet<>()).add(ok.seen());

@@ -310,31 +310,31 @@ final class Recorder {
     }
 
     /// The requests of an open operation.
-    void flow(Map<String, @Nullable Object> requests) {
+    void recordFlow(Map<String, @Nullable Object> requests) {
         if (recordsOperations
                 && !(omitsInterruptedFlows && FlowRequests.of(requests).isOnlyInterrupted())) {
             add(now -> new NemesisEvent.Foreign(now, ClientSessions.FLOW, requests));
         }
     }
 
-    NemesisEvent.ViolationSeen violation(ViolationWatch.Seen seen) {
+    NemesisEvent.ViolationSeen recordViolation(ViolationWatch.Seen seen) {
         var event = new NemesisEvent.ViolationSeen(now(), seen.operation(), seen.sentence());
         nemesis(event);
         return event;
     }
 
-    void broken(Breach breach) {
+    void recordBreach(Breach breach) {
         List<String> nodes = names(breach.nodes());
         nemesis(new NemesisEvent.RuleBroken(now(), breach.rule(), breach.sentence(), nodes));
     }
 
-    void planned(Delivery delivery, String what) {
+    void recordPlannedMessage(Delivery delivery, String what) {
         List<String> ends = names(List.of(delivery.link().from(), delivery.link().to()));
         nemesis(new NemesisEvent.MessagePlanned(now(), what, delivery.toString(), ends));
     }
 
     /// @param currentLeader if the strike has just asked for it; otherwise the last one that was seen counts
-    void began(Strike strike, Course course, @Nullable NodeId currentLeader) {
+    void recordStrikeBegan(Strike strike, Course course, @Nullable NodeId currentLeader) {
         wasDisturbed = true;
         NodeId named = currentLeader == null && leader != null ? new NodeId(leader) : currentLeader;
         lastStruckLeader = named;
@@ -353,13 +353,13 @@ final class Recorder {
         return Optional.ofNullable(lastStruckLeader);
     }
 
-    void measured(Strike strike, StrikeImpact impact) {
+    void recordImpact(Strike strike, StrikeImpact impact) {
         if (!impact.equals(StrikeImpact.NONE)) {
             annotate(now -> impact.toEvent(now, strike.id()));
         }
     }
 
-    void struck(Strike strike, Injection injection) {
+    void recordInjected(Strike strike, Injection injection) {
         wasDisturbed = true;
         var cut = directions(injection instanceof Injection.Cut it ? it.links() : Set.of());
         var impaired = directions(injection.impairedLinks());
@@ -379,13 +379,13 @@ final class Recorder {
         return links.stream().map(it -> new Direction(it.from().name(), it.to().name())).toList();
     }
 
-    void probed(Strike strike, ProbeResult probe) {
+    void recordProbe(Strike strike, ProbeResult probe) {
         boolean effective = probe.asExpected();
         nemesis(new NemesisEvent.FaultProbed(now(), fault(strike), effective, probe.evidence()));
     }
 
     /// @param back the affected nodes that work again
-    void lifted(Strike strike, Collection<NodeId> back) {
+    void recordLifted(Strike strike, Collection<NodeId> back) {
         nemesis(new NemesisEvent.FaultLifted(now(), fault(strike), names(back)));
         hinderingStrikes.remove(strike.id());
         leaseProbe.noteLifted(strike);
@@ -395,12 +395,12 @@ final class Recorder {
         return nodes.stream().map(NodeId::name).toList();
     }
 
-    void healed(Strike strike, ProbeResult probe) {
+    void recordProbeAfterLift(Strike strike, ProbeResult probe) {
         boolean over = probe.asExpected();
         nemesis(new NemesisEvent.LiftProbed(now(), fault(strike), over, probe.evidence()));
     }
 
-    void skipped(Strike strike, String why) {
+    void recordSkipped(Strike strike, String why) {
         nemesis(new NemesisEvent.FaultSkipped(now(), fault(strike), why));
     }
 

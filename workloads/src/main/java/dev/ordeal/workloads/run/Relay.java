@@ -70,7 +70,7 @@ final class Relay {
     }
 
     private CompletableFuture<Optional<NodeId>> await(Strike first, Leg before) {
-        return triggers.reached(
+        return triggers.awaitReached(
                 trigger(first),
                 first.atNanos() + before.lateNanos,
                 before.ends.isEmpty() ? load.over() : load.waitUntil(before.endNanos()));

@@ -10,11 +10,14 @@ import java.util.stream.Stream;
 /// Chooses the sequences of operations that [KeyScripts] sends to a key after opening it. Each operation is once the last of a path, after
 /// those before it in the description. If it fails there, it is tried on a new key, and then after all the others. One that changes
 /// something is also sent after itself.
+///
+/// It learns only from the failures of one run, because a replay must send the same paths. The survey of a search decides from traces
+/// which requests prepare another one.
 final class RequestPaths {
     private final SerialCheck comparison;
     private final boolean repeatsNothing;
 
-    /// Those that have not failed at their place in the description.
+    /// The operations that have not failed at their place in the description.
     private final List<String> operations = new ArrayList<>();
 
     private final List<String> displaced = new ArrayList<>();
@@ -32,7 +35,7 @@ final class RequestPaths {
                 .forEach(operations::add);
     }
 
-    List<List<String>> all() {
+    List<List<String>> listPaths() {
         List<List<String>> paths = new ArrayList<>();
         for (int length = 1; length <= operations.size(); length++) {
             List<String> path = List.copyOf(operations.subList(0, length));

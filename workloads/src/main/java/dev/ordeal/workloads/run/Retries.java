@@ -32,7 +32,7 @@ final class Retries {
 
     /// @param first the answer to the first attempt; nothing is sent after a failure, because the change must then never happen
     /// @param onOutcome called once, with the first certain answer or else with `first`
-    void after(Completion first, Clients.Call call, Consumer<Completion> onOutcome) {
+    void repeatAfter(Completion first, Clients.Call call, Consumer<Completion> onOutcome) {
         boolean isRepeated = call.id().isPresent() && !call.retries().isEmpty();
         if (first instanceof Completion.Failed || !isRepeated) {
             onOutcome.accept(first);
@@ -119,7 +119,7 @@ final class Retries {
                 String sentence =
                         "%s was answered with %s, but its repetition at %s with %s"
                                 .formatted(change, answer(before), by, answer(completion));
-                recorder.broken(new Breach(RepeatedAnswers.RULE, sentence, List.of(by)));
+                recorder.recordBreach(new Breach(RepeatedAnswers.RULE, sentence, List.of(by)));
             }
         }
 

@@ -111,7 +111,7 @@ final class Rollout {
                 .thenCompose(due -> deployer.changesTo(Version.NEW))
                 .thenCompose(changes -> {
                     if (changes.nodes().isEmpty() && changes.jobs().isEmpty()) {
-                        recorder.skipped(strike, "no service differs between the two versions");
+                        recorder.recordSkipped(strike, "no service differs between the two versions");
                         return completedFuture(null);
                     }
                     return Futures.times(
@@ -167,7 +167,7 @@ final class Rollout {
 
         CompletableFuture<Void> run() {
             return probes.beforeDeployment(states())
-                    .thenCompose(ready -> style == Upgrade.Style.ALL ? allAtOnce() : oneByOne())
+                    .thenCompose(ready -> style == Upgrade.Style.ALL ? replaceAllAtOnce() : replaceOneByOne())
                     .thenCompose(replaced -> runJobs(changes.jobs()))
                     .thenRun(() -> {
                         if (isLast && !load.isOver()) {
@@ -205,7 +205,7 @@ final class Rollout {
                     .toList();
         }
 
-        private CompletableFuture<Void> oneByOne() {
+        private CompletableFuture<Void> replaceOneByOne() {
             return Futures.inTurn(
                     rollingOrder(),
                     change -> load.isOver() ? completedFuture(null) : replace(change));
@@ -225,7 +225,7 @@ final class Rollout {
                                     : stayMixed());
         }
 
-        private CompletableFuture<Void> allAtOnce() {
+        private CompletableFuture<Void> replaceAllAtOnce() {
             Collection<List<Change>> services =
                     shuffled().stream()
                             .collect(
@@ -259,12 +259,12 @@ final class Rollout {
             Injection stopped = stopOf(nodes);
             return cluster.strike(stopped)
                     .thenCompose(signalled -> {
-                        recorder.struck(strike, stopped);
+                        recorder.recordInjected(strike, stopped);
                         return cluster.probe(stopped, true);
                     })
                     .thenCompose(exit -> {
                         // A node that was down already is replaced all the same.
-                        recorder.probed(strike, new ProbeResult(true, exit.evidence()));
+                        recorder.recordProbe(strike, new ProbeResult(true, exit.evidence()));
                         return probes.whileStopped("during the stop of " + names(stopped.nodes()));
                     });
         }
@@ -278,7 +278,7 @@ final class Rollout {
                     })
                     .thenCompose(started -> Futures.inTurn(nodes, deployer::finish))
                     .thenRun(() -> {
-                        recorder.lifted(strike, stopped.nodes());
+                        recorder.recordLifted(strike, stopped.nodes());
                         nodesDone.addAll(stopped.nodes());
                     });
         }
@@ -295,8 +295,8 @@ final class Rollout {
         /// A job may fail because of another fault. It then runs once more when all are lifted, as its operator would make it.
         private CompletableFuture<Void> runJob(Job job) {
             Injection replaced = new Injection.Stopped(new TreeSet<>(Set.of(job.machine())));
-            recorder.struck(strike, replaced);
-            recorder.probed(
+            recorder.recordInjected(strike, replaced);
+            recorder.recordProbe(
                     strike, new ProbeResult(true, "the job " + job.machine() + " runs again"));
             return deployer.run(job, target)
                     .exceptionallyCompose(failure ->
@@ -305,7 +305,7 @@ final class Rollout {
                                     : otherFaults
                                             .thenCompose(lifted -> cluster.restart())
                                             .thenCompose(ready -> deployer.run(job, target)))
-                    .thenRun(() -> recorder.lifted(strike, replaced.nodes()));
+                    .thenRun(() -> recorder.recordLifted(strike, replaced.nodes()));
         }
 
         private CompletableFuture<Void> stayMixed() {

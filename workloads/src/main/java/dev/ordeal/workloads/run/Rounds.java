@@ -105,7 +105,7 @@ final class Rounds {
         for (Strike strike : strikesOf(round)) {
             boolean isPast = originNanos + strike.atNanos() < load.nanos();
             if (isOver(round) || (isPast && strike.trigger() == null)) {
-                recorder.skipped(strike, isPast ? NOT_RECOVERED : FaultSkipped.LOAD_OVER);
+                recorder.recordSkipped(strike, isPast ? NOT_RECOVERED : FaultSkipped.LOAD_OVER);
             } else {
                 remaining.add(strike);
             }

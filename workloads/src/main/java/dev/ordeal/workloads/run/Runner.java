@@ -138,9 +138,9 @@ public final class Runner {
     /// Records what the cluster reports by itself: broken rules, planned deliveries, failed nodes and steps, and logs that exceed their limit.
     private void listenToCluster() {
         // Record it after the step that broke the rule, not in the middle of it.
-        Consumer<Breach> recordLater = breach -> scheduler.after(0, () -> recorder.broken(breach));
+        Consumer<Breach> recordLater = breach -> scheduler.after(0, () -> recorder.recordBreach(breach));
         var unused = cluster.breach().thenAccept(recordLater);
-        cluster.onPlannedDelivery(recorder::planned);
+        cluster.onPlannedDelivery(recorder::recordPlannedMessage);
         cluster.onNodeFailure(this::recordNodeFailure);
         unused =
                 cluster.flood()
@@ -220,7 +220,7 @@ public final class Runner {
     /// Records a violation that was seen during the load, and ends the load, unless it is already over.
     private void endLoadOnViolation(ViolationWatch.Seen seen) {
         if (!stop.loadOver().isDone()) {
-            violation = recorder.violation(seen);
+            violation = recorder.recordViolation(seen);
             stop.endLoadEarly("a violation was seen");
         }
     }
@@ -242,7 +242,7 @@ public final class Runner {
 
     /// Records that the run as a whole broke a rule.
     public void recordBrokenRule(String rule, String sentence) {
-        recorder.broken(new Breach(rule, sentence, List.of()));
+        recorder.recordBreach(new Breach(rule, sentence, List.of()));
     }
 
     /// Releases what the final checks hold, and closes the clients if the run was cut short. Call it when the scheduler has stopped.

@@ -184,7 +184,7 @@ final class Strikes {
                 .thenRun(() ->
                         planned.stream()
                                 .filter(strike -> begun.add(strike.id()))
-                                .forEach(strike -> recorder.skipped(strike, LOAD_OVER)));
+                                .forEach(strike -> recorder.recordSkipped(strike, LOAD_OVER)));
     }
 
     /// Whether the strike runs independently of the foreground strikes. In real time those may be delayed, so a background fault
@@ -359,7 +359,7 @@ final class Strikes {
         if (!cluster.isExact()) {
             return skip(strike, "a trigger needs --cluster virtual, and a plan with a timing");
         }
-        return triggers.reached(trigger, startedNanos + strike.atNanos())
+        return triggers.awaitReached(trigger, startedNanos + strike.atNanos())
                 .thenCompose(node -> {
                     if (node.isEmpty()) {
                         return skip(strike, "its event did not come");
@@ -451,7 +451,7 @@ final class Strikes {
     }
 
     private CompletableFuture<Long> skip(Strike strike, String why) {
-        recorder.skipped(strike, why);
+        recorder.recordSkipped(strike, why);
         return completedFuture(0L);
     }
 
@@ -479,7 +479,7 @@ final class Strikes {
             return skip(strike, "the same fault was still in force at its target");
         }
         long began = scheduler.nanos();
-        recorder.began(strike, course, leader);
+        recorder.recordStrikeBegan(strike, course, leader);
         inForce.put(strike.id(), strike.fault().text());
         Set<Course.Step> remainingSteps = new HashSet<>(course.steps());
         List<CompletableFuture<Long>> steps = new ArrayList<>();
@@ -544,7 +544,7 @@ final class Strikes {
                 .thenCompose(measured -> cluster.strike(injection))
                 .thenCompose(done -> {
                     meter.noteInForce();
-                    recorder.struck(strike, injection);
+                    recorder.recordInjected(strike, injection);
                     firstInForce.complete(null);
                     strikeProbe.beginDuringStrike();
                     if (cluster.countsHits(injection)) {
@@ -554,7 +554,7 @@ final class Strikes {
                     return cluster.probe(injection, true);
                 })
                 .thenCompose(probe -> {
-                    recorder.probed(strike, probe);
+                    recorder.recordProbe(strike, probe);
                     if (probe.asExpected()) {
                         effective.add(strike.id());
                     }
@@ -572,7 +572,7 @@ final class Strikes {
                             failure instanceof CompletionException && failure.getCause() != null
                                     ? failure.getCause()
                                     : failure;
-                    recorder.skipped(
+                    recorder.recordSkipped(
                             strike,
                             "it failed: "
                                     + Objects.requireNonNullElse(
@@ -581,7 +581,7 @@ final class Strikes {
                 })
                 .thenCompose(done -> meter.end())
                 .thenCompose(impact -> {
-                    recorder.measured(strike, impact);
+                    recorder.recordImpact(strike, impact);
                     if (realTime && step.to() == 100 && effective.contains(strike.id())) {
                         finished.add(strike.id()); // The load is not extended for a restart.
                     }
@@ -591,9 +591,9 @@ final class Strikes {
                     markStepEnded(strike, step, remainingSteps);
                     List<NodeId> restoredNodes = new ArrayList<>(injection.nodes());
                     restoredNodes.removeAll(cluster.lost());
-                    recorder.lifted(strike, restoredNodes);
+                    recorder.recordLifted(strike, restoredNodes);
                     return probeLifted(injection)
-                            .thenAccept(probe -> recorder.healed(strike, probe))
+                            .thenAccept(probe -> recorder.recordProbeAfterLift(strike, probe))
                             .thenApply(healed -> took);
                 });
     }

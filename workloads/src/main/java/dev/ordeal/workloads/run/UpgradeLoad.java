@@ -53,7 +53,7 @@ final class UpgradeLoad implements Load {
     public CompletableFuture<Void> run() {
         return versions == null
                 ? runWithRollout()
-                : versions.onOldVersion().thenCompose(probed -> runWithRollout());
+                : versions.probeOldVersion().thenCompose(probed -> runWithRollout());
     }
 
     private CompletableFuture<Void> runWithRollout() {
@@ -79,7 +79,7 @@ final class UpgradeLoad implements Load {
     public CompletableFuture<Void> finishAfterRestart() {
         return versions == null
                 ? completedFuture(null)
-                : versions.onNewVersion().thenAccept(healing::addFinalReads);
+                : versions.probeNewVersion().thenAccept(healing::addFinalReads);
     }
 
     @Override

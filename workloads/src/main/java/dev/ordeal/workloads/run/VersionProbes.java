@@ -61,7 +61,7 @@ final class VersionProbes implements Rollout.Probes {
     /// Batches that lack only their last requests.
     private final Deque<List<Script>> prepared = new ArrayDeque<>();
 
-    /// The same from before the deployment, one for each state that is still to come.
+    /// Batches that were prepared before the deployment, one for each state that is still to come.
     private final Deque<List<Script>> oldObjects = new ArrayDeque<>();
 
     /// The last batch of the previous state, which the next one must be able to read.
@@ -88,9 +88,9 @@ final class VersionProbes implements Rollout.Probes {
     }
 
     /// Call it before the load.
-    CompletableFuture<Void> onOldVersion() {
+    CompletableFuture<Void> probeOldVersion() {
         return warmUp().thenRun(() -> warmUpScripts = all.size())
-                .thenCompose(warm -> references(Stage.OLD))
+                .thenCompose(warm -> sendReferences(Stage.OLD))
                 .thenCompose(sent -> readAll(Stage.OLD_READS));
     }
 
@@ -108,7 +108,7 @@ final class VersionProbes implements Rollout.Probes {
         return Futures.inTurn(
                 batches,
                 batch ->
-                        recorded(
+                        recordBatch(
                                 stage,
                                 "",
                                 batch,
@@ -128,11 +128,11 @@ final class VersionProbes implements Rollout.Probes {
                 .thenCompose(later -> scripts.readAtTwoNodes(read));
     }
 
-    private CompletableFuture<Void> references(Stage stage) {
+    private CompletableFuture<Void> sendReferences(Stage stage) {
         return (counts
                         ? sleep(settle)
                                 .thenCompose(later ->
-                                        recorded(Stage.COUNTS, "", List.of(), scripts::count))
+                                        recordBatch(Stage.COUNTS, "", List.of(), scripts::count))
                         : CompletableFuture.<Void>completedFuture(null))
                 .thenCompose(counted -> sendInterleaved(stage, VersionCheck.REFERENCES - 1))
                 .thenCompose(sent -> send(stage, ""))
@@ -159,13 +159,13 @@ final class VersionProbes implements Rollout.Probes {
     @Override
     public CompletableFuture<Void> whileStopped(String state) {
         List<Script> batch = prepared.remove();
-        return recorded(Stage.STOP, state, batch, () -> scripts.advance(batch, 0));
+        return recordBatch(Stage.STOP, state, batch, () -> scripts.advance(batch, 0));
     }
 
     @Override
     public CompletableFuture<Void> inMixedState(String state) {
         return time.waitFor(BOOT_NANOS)
-                .thenCompose(booted -> untilClear(state, 0))
+                .thenCompose(booted -> sendUntilConclusive(state, 0))
                 .thenCompose(clear -> useOldObjects(state));
     }
 
@@ -173,27 +173,27 @@ final class VersionProbes implements Rollout.Probes {
     private CompletableFuture<Void> useOldObjects(String state) {
         return oldObjects.isEmpty()
                 ? completedFuture(null)
-                : untilServed(oldObjects.remove(), state, 0);
+                : repeatUntilServed(oldObjects.remove(), state, 0);
     }
 
-    private CompletableFuture<Void> untilServed(List<Script> batch, String state, int failures) {
-        return recorded(Stage.OLD_OBJECTS, state, batch, () -> completeAndRead(batch, batch))
+    private CompletableFuture<Void> repeatUntilServed(List<Script> batch, String state, int failures) {
+        return recordBatch(Stage.OLD_OBJECTS, state, batch, () -> completeAndRead(batch, batch))
                 .thenCompose(sent ->
                         failures + 1 < KeyScripts.ATTEMPTS
                                         && !time.isOver()
                                         && VersionCheck.lastBatchFails(history.get())
                                 ? sleep(Duration.ofNanos(FIRST_RETRY_NANOS << failures))
                                         .thenCompose(
-                                                later -> untilServed(batch, state, failures + 1))
+                                                later -> repeatUntilServed(batch, state, failures + 1))
                                 : completedFuture(null));
     }
 
-    private CompletableFuture<Void> untilClear(String state, int sent) {
+    private CompletableFuture<Void> sendUntilConclusive(String state, int sent) {
         return send(Stage.MIXED, state)
                 .thenCompose(batch -> {
                     if (!time.isOver() && VersionCheck.needsAnotherBatch(history.get())) {
                         return time.waitFor(sent * BACKOFF_NANOS)
-                                .thenCompose(later -> untilClear(state, sent + 1));
+                                .thenCompose(later -> sendUntilConclusive(state, sent + 1));
                     }
                     previous = batch;
                     return completedFuture(null);
@@ -201,7 +201,7 @@ final class VersionProbes implements Rollout.Probes {
     }
 
     /// Call it after the load. Completes with the final reads that the user's checks need for its keys.
-    CompletableFuture<List<Operation>> onNewVersion() {
+    CompletableFuture<List<Operation>> probeNewVersion() {
         if (VersionChange.isUnfinished(history.get())) {
             cancel();
         }
@@ -209,7 +209,7 @@ final class VersionProbes implements Rollout.Probes {
                 .thenCompose(booted -> send(Stage.NEW_WARM_UP, "just after the upgrade"))
                 .thenCompose(warm -> completeFailedScripts(0))
                 .thenCompose(completed -> useOldObjects("after the whole upgrade"))
-                .thenCompose(used -> references(Stage.NEW))
+                .thenCompose(used -> sendReferences(Stage.NEW))
                 .thenCompose(sent -> awaitLateWork(settle))
                 .thenApply(compared ->
                         all.stream()
@@ -244,7 +244,7 @@ final class VersionProbes implements Rollout.Probes {
                                         sleep(next.minus(waited))
                                                 .thenCompose(later -> awaitLateWork(next)))
                                 .orElseGet(() ->
-                                        recorded(
+                                        recordBatch(
                                                 Stage.END,
                                                 "",
                                                 List.of(),
@@ -252,7 +252,7 @@ final class VersionProbes implements Rollout.Probes {
     }
 
     private CompletableFuture<Void> readAll(Stage stage) {
-        return recorded(
+        return recordBatch(
                 stage,
                 "",
                 List.of(),
@@ -268,7 +268,7 @@ final class VersionProbes implements Rollout.Probes {
                 stage == Stage.MIXED
                         ? Stream.concat(batch.stream(), previous.stream()).toList()
                         : batch;
-        return recorded(stage, state, batch, () -> completeAndRead(batch, read))
+        return recordBatch(stage, state, batch, () -> completeAndRead(batch, read))
                 .thenApply(done -> batch);
     }
 
@@ -278,7 +278,7 @@ final class VersionProbes implements Rollout.Probes {
         return batch;
     }
 
-    private CompletableFuture<Void> recorded(
+    private CompletableFuture<Void> recordBatch(
             Stage stage,
             String state,
             List<Script> batch,

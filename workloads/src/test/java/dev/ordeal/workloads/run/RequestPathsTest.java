@@ -48,7 +48,7 @@ final class RequestPathsTest {
         boolean hasChanged = true;
         while (hasChanged) {
             hasChanged = false;
-            for (List<String> path : paths.all()) {
+            for (List<String> path : paths.listPaths()) {
                 int failed =
                         IntStream.range(0, path.size())
                                 .filter(i -> !works(path.get(i), path.subList(0, i)))
@@ -61,7 +61,7 @@ final class RequestPathsTest {
                 }
             }
         }
-        return paths.all();
+        return paths.listPaths();
     }
 
     private static boolean works(String operation, List<String> earlier) {
