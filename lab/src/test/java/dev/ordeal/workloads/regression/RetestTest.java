@@ -2,7 +2,6 @@ package dev.ordeal.workloads.regression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.UndecidedReason;
@@ -16,6 +15,7 @@ import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
+import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
@@ -154,7 +154,11 @@ final class RetestTest {
         Judgement judgement =
                 new Judgement(
                         Stream.of("commit", register)
-                                .map(check -> new Finding(check, new Verdict.Violated(check, List.of()), Map.of()))
+                                .map(check ->
+                                        new Finding(
+                                                check,
+                                                new Verdict.Violated(check, List.of()),
+                                                Map.of()))
                                 .toList());
         TriageNotes ofRegister = new TriageNotes(false, "", null, register, true);
 

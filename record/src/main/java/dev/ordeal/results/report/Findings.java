@@ -1,10 +1,10 @@
 package dev.ordeal.results.report;
 
-import dev.ordeal.checker.PlanCounts;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.KeyResult;
+import dev.ordeal.checker.PlanCounts;
 import dev.ordeal.checker.Titles;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;

@@ -81,10 +81,10 @@ public record Regression(
     }
 
     /// Finds the bug with which the report of a run begins: the one that triage has named, or else that of the verdict.
-    static Optional<BugId> findReportedBug(
-            Scenario plan, Judgement judgement, TriageNotes notes) {
+    static Optional<BugId> findReportedBug(Scenario plan, Judgement judgement, TriageNotes notes) {
         String triagedCheck = notes.check();
-        Judgement reported = triagedCheck == null ? judgement : judgement.startingWith(triagedCheck);
+        Judgement reported =
+                triagedCheck == null ? judgement : judgement.startingWith(triagedCheck);
         return BugId.allIn(plan, judgement).stream()
                 .flatMap(each -> Stream.of(each, each.notShrunk()))
                 .filter(each -> each.id().equals(notes.bugId()))

@@ -2,29 +2,11 @@ package dev.ordeal.workloads.run;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.ordeal.checker.reach.Disruption;
-import dev.ordeal.checker.reach.Reach;
-import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
-import dev.ordeal.nemesis.fault.Course;
-import dev.ordeal.nemesis.fault.Strike;
-import dev.ordeal.nemesis.system.Failover;
-import dev.ordeal.workloads.plan.Disruptions;
-import dev.ordeal.workloads.plan.ProbePlan;
-import dev.ordeal.workloads.plan.ProbePlanner;
-import dev.ordeal.workloads.plan.RunSpec;
-import dev.ordeal.workloads.plan.Scenario;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
 
 /// Makes a change right before all nodes end, and reads its key when they are back.
 final class CrashProbe implements StrikeProbe {
@@ -35,7 +17,12 @@ final class CrashProbe implements StrikeProbe {
     private final LoadTime load;
     private Optional<Operation> acknowledged = Optional.empty();
 
-    CrashProbe(ProbeTurns.Turn turn, Cluster cluster, ProbeCalls calls, RecoveryWait recovery, LoadTime load) {
+    CrashProbe(
+            ProbeTurns.Turn turn,
+            Cluster cluster,
+            ProbeCalls calls,
+            RecoveryWait recovery,
+            LoadTime load) {
         this.turn = turn;
         this.cluster = cluster;
         this.calls = calls;
@@ -46,8 +33,10 @@ final class CrashProbe implements StrikeProbe {
     @Override
     public CompletableFuture<Void> runBeforeStrike() {
         return turn.takeKeys()
-                .thenCompose(
-                        taken -> turn.keys().map(keys -> change(keys.first())).orElseGet(() -> completedFuture(null)))
+                .thenCompose(taken ->
+                        turn.keys()
+                                .map(keys -> change(keys.first()))
+                                .orElseGet(() -> completedFuture(null)))
                 // An unsynced change that survives by chance would hide the mistake.
                 .thenRun(() -> cluster.loseAllUnsyncedData(turn.isHeld));
     }
@@ -61,8 +50,7 @@ final class CrashProbe implements StrikeProbe {
                             Operation change = calls.newChange(key);
                             return calls.sendAll(node, List.of(change))
                                     .thenApply(ok -> {
-                                        acknowledged =
-                                                ok ? Optional.of(change) : Optional.empty();
+                                        acknowledged = ok ? Optional.of(change) : Optional.empty();
                                         return ok;
                                     });
                         });

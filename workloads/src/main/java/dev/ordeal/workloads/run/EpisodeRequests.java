@@ -56,7 +56,8 @@ final class EpisodeRequests {
     ///
     /// @param extraNanos how much longer than usual the client waits for the answer
     CompletableFuture<CallResult> send(Request request, long extraNanos) {
-        return load.waitFor(request.delayNanos()).thenCompose(due -> sendWhenFree(request, extraNanos));
+        return load.waitFor(request.delayNanos())
+                .thenCompose(due -> sendWhenFree(request, extraNanos));
     }
 
     private CompletableFuture<CallResult> sendWhenFree(Request request, long extraNanos) {

@@ -96,7 +96,8 @@ final class FinalRounds {
         }
         return step.before()
                 .map(wait -> waitFor(wait).thenCompose(later -> runRound(schedule, step, repeated)))
-                .orElseGet(() -> read(step.checks()).thenCompose(done -> runNextStep(schedule, repeated)));
+                .orElseGet(() ->
+                        read(step.checks()).thenCompose(done -> runNextStep(schedule, repeated)));
     }
 
     private CompletableFuture<Void> waitFor(ReadSchedule.Wait wait) {

@@ -287,7 +287,8 @@ final class Healing {
             String sentence =
                     "without a vote %s s after healing, though added again: %s"
                             .formatted(healingNanos / SECOND, names);
-            recorder.recordBreach(new Breach("removed servers return", sentence, List.copyOf(nonVoters)));
+            recorder.recordBreach(
+                    new Breach("removed servers return", sentence, List.copyOf(nonVoters)));
         }
     }
 

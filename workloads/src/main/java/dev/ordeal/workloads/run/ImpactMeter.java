@@ -46,7 +46,8 @@ final class ImpactMeter {
                                 skew.rate(),
                                 skew.aheadNanos(cluster.scheduler().nanos() - inForceNanos))
                         : null;
-        return readTraffic().thenApply(after -> new StrikeImpact(compare(after), strength(), clock));
+        return readTraffic()
+                .thenApply(after -> new StrikeImpact(compare(after), strength(), clock));
     }
 
     private CompletableFuture<Map<Link, Long>> readTraffic() {

@@ -5,16 +5,13 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.ordeal.checker.reach.Disruption;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.nemesis.NodeId;
-import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.workloads.plan.Disruptions;
-import dev.ordeal.workloads.plan.ProbePlan;
 import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunSpec;
-import dev.ordeal.workloads.plan.Scenario;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// The probed strikes that isolate a node. It chooses their victims, and learns from each one who leads and how long a failover takes.
@@ -63,7 +59,14 @@ final class Isolations {
     /// Whether the cluster has stopped serving when just one follower was isolated.
     private boolean needsEveryNode;
 
-    Isolations(RunSpec spec, ProbePlanner planner, Cluster cluster, Recorder recorder, ProbeCalls calls, RecoveryWait recovery, LoadTime load) {
+    Isolations(
+            RunSpec spec,
+            ProbePlanner planner,
+            Cluster cluster,
+            Recorder recorder,
+            ProbeCalls calls,
+            RecoveryWait recovery,
+            LoadTime load) {
         this.spec = spec;
         this.cluster = cluster;
         this.recorder = recorder;
@@ -206,7 +209,9 @@ final class Isolations {
                                             && !disruption.victims().contains(node.name()))
                             .count();
             boolean mayFailOver =
-                    2 * remainingNodes > nodes && !needsEveryNode && !(hitsLeader && hasFixedLeader);
+                    2 * remainingNodes > nodes
+                            && !needsEveryNode
+                            && !(hitsLeader && hasFixedLeader);
             CompletableFuture<Void> done =
                     turn.awaitsFailover && mayFailOver
                             ? awaitAnswers(running)

@@ -62,7 +62,8 @@ final class LeaderWatch {
 
     private void noteLeaders(List<NodeStatus> leaders) {
         if (!stopped && (cluster.tellsLeaders() || !cluster.sleepsWhenIdle())) {
-            NodeStatus.newestLeader(leaders).ifPresentOrElse(this::recordLeader, this::recordNoLeader);
+            NodeStatus.newestLeader(leaders)
+                    .ifPresentOrElse(this::recordLeader, this::recordNoLeader);
             // A search pays for each question, and its strikes ask for themselves.
             int factor = cluster.sleepsWhenIdle() ? 20 : 4;
             long interval =

@@ -85,7 +85,8 @@ final class ReadRound {
                 return;
             }
             Operation read = queue.due.removeFirst();
-            clients.begin(client.get(), read, completion -> noteCompletion(queue, read, completion));
+            clients.begin(
+                    client.get(), read, completion -> noteCompletion(queue, read, completion));
             if (queue.failuresInARow > 0) {
                 return; // A failing node gets one read at a time.
             }

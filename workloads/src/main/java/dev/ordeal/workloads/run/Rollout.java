@@ -111,7 +111,8 @@ final class Rollout {
                 .thenCompose(due -> deployer.changesTo(Version.NEW))
                 .thenCompose(changes -> {
                     if (changes.nodes().isEmpty() && changes.jobs().isEmpty()) {
-                        recorder.recordSkipped(strike, "no service differs between the two versions");
+                        recorder.recordSkipped(
+                                strike, "no service differs between the two versions");
                         return completedFuture(null);
                     }
                     return Futures.times(
@@ -167,7 +168,8 @@ final class Rollout {
 
         CompletableFuture<Void> run() {
             return probes.beforeDeployment(states())
-                    .thenCompose(ready -> style == Upgrade.Style.ALL ? replaceAllAtOnce() : replaceOneByOne())
+                    .thenCompose(ready ->
+                            style == Upgrade.Style.ALL ? replaceAllAtOnce() : replaceOneByOne())
                     .thenCompose(replaced -> runJobs(changes.jobs()))
                     .thenRun(() -> {
                         if (isLast && !load.isOver()) {

@@ -138,7 +138,8 @@ public final class Runner {
     /// Records what the cluster reports by itself: broken rules, planned deliveries, failed nodes and steps, and logs that exceed their limit.
     private void listenToCluster() {
         // Record it after the step that broke the rule, not in the middle of it.
-        Consumer<Breach> recordLater = breach -> scheduler.after(0, () -> recorder.recordBreach(breach));
+        Consumer<Breach> recordLater =
+                breach -> scheduler.after(0, () -> recorder.recordBreach(breach));
         var unused = cluster.breach().thenAccept(recordLater);
         cluster.onPlannedDelivery(recorder::recordPlannedMessage);
         cluster.onNodeFailure(this::recordNodeFailure);

@@ -3,28 +3,20 @@ package dev.ordeal.workloads.run;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.reach.Disruption;
-import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.nemesis.NodeId;
-import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Strike;
-import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.workloads.plan.Disruptions;
 import dev.ordeal.workloads.plan.ProbePlan;
 import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
 
 /// Gives a probe to each strike that isolates a node or crashes all of them, one probe at a time. Most probes take what time their
 /// strike leaves them. A [held strike][ProbePlan#heldStrikes] waits for its probe instead, and the following strikes wait for it.

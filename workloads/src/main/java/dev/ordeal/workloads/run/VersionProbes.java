@@ -176,15 +176,16 @@ final class VersionProbes implements Rollout.Probes {
                 : repeatUntilServed(oldObjects.remove(), state, 0);
     }
 
-    private CompletableFuture<Void> repeatUntilServed(List<Script> batch, String state, int failures) {
+    private CompletableFuture<Void> repeatUntilServed(
+            List<Script> batch, String state, int failures) {
         return recordBatch(Stage.OLD_OBJECTS, state, batch, () -> completeAndRead(batch, batch))
                 .thenCompose(sent ->
                         failures + 1 < KeyScripts.ATTEMPTS
                                         && !time.isOver()
                                         && VersionCheck.lastBatchFails(history.get())
                                 ? sleep(Duration.ofNanos(FIRST_RETRY_NANOS << failures))
-                                        .thenCompose(
-                                                later -> repeatUntilServed(batch, state, failures + 1))
+                                        .thenCompose(later ->
+                                                repeatUntilServed(batch, state, failures + 1))
                                 : completedFuture(null));
     }
 

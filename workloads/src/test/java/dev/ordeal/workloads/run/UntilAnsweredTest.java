@@ -3,8 +3,6 @@ package dev.ordeal.workloads.run;
 import static dev.ordeal.workloads.run.ToyStore.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checker.history.Outcome;
-import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.RunRecord;
@@ -13,12 +11,10 @@ import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
-import dev.ordeal.checker.lag.FinalRound;
-import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.sim.VirtualTime;
-import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.workloads.plan.NeverStarted;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -28,8 +24,6 @@ import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.Register;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -94,7 +88,11 @@ final class UntilAnsweredTest {
 
         List<Operation> reads = listFinalReads(runWithFailingReads(recoveryNanos).history());
 
-        assertThat(reads.stream().filter(read -> read.outcome() == Outcome.OK).map(Operation::key).distinct())
+        assertThat(
+                        reads.stream()
+                                .filter(read -> read.outcome() == Outcome.OK)
+                                .map(Operation::key)
+                                .distinct())
                 .hasSize(KEYS);
         assertThat(reads.getLast().invokedNanos()).isLessThan(recoveryNanos + SECOND);
     }
