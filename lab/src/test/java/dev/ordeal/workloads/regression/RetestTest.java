@@ -2,6 +2,7 @@ package dev.ordeal.workloads.regression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.UndecidedReason;
@@ -151,13 +152,14 @@ final class RetestTest {
     @Test
     void aRunIsKeptForTheViolationWithWhichItsReportBegins() {
         String register = "linearizable register";
+        List<Evidence> evidence = List.of(new Evidence("", "", List.of()));
         Judgement judgement =
                 new Judgement(
                         Stream.of("commit", register)
                                 .map(check ->
                                         new Finding(
                                                 check,
-                                                new Verdict.Violated(check, List.of()),
+                                                new Verdict.Violated(check, evidence),
                                                 Map.of()))
                                 .toList());
         TriageNotes ofRegister = new TriageNotes(false, "", null, register, true);

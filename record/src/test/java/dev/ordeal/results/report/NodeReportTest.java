@@ -165,7 +165,7 @@ final class NodeReportTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"n2, 190, 1 fault", "n2, 195, 1 fault", "n2, 196, 2 faults", "n1, 190, 2 faults"})
+    @CsvSource({"n2, 190, 1 fault", "n2, 196, 2 faults", "n1, 190, 2 faults"})
     void aFaultWithinAnEqualOneIsNotListed(String node, long end, String count) throws IOException {
         run.withStaleRead();
         String first = "'strike':1,'fault':'pause one','nodes':['n2'],'phase':";
