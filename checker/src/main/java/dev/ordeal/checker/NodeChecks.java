@@ -287,10 +287,13 @@ final class NodeChecks {
                         .mapToLong(NodeEvent::currentTerm)
                         .distinct()
                         .count();
-        return terms == 1 && finding.verdict() instanceof Verdict.Valid
-                ? finding.withSentence("there was only one election")
-                        .comparing(Compared.of(0, Unit.PAIR))
-                : finding;
+        Compared compared = finding.details().compared();
+        if (terms != 1 || compared == null || !(finding.verdict() instanceof Verdict.Valid)) {
+            return finding;
+        }
+        // The other counts stay, because scripts may read them in the JSON of the verdict.
+        return finding.withSentence("there was only one election")
+                .comparing(compared.and(0, Unit.PAIR));
     }
 
     private static String statements(ClusterFacts facts) {
