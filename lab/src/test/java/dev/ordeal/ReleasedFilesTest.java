@@ -76,7 +76,13 @@ final class ReleasedFilesTest {
 
     /// The plans have a strike for each variant of each fault of their time, with the chosen nodes.
     @ParameterizedTest
-    @CsvSource({"1741c1c, 37, 37", "a182eaa1, 43, 37", "e6e91d45, 50, 45", "365a9e97, 50, 50"})
+    @CsvSource({
+        "1741c1c, 37, 37",
+        "a182eaa1, 43, 37",
+        "e6e91d45, 50, 45",
+        "365a9e97, 50, 50",
+        "270f23da, 68, 50"
+    })
     void opensPlansWithEveryFault(String release, int strikes, int resolved) throws IOException {
         Scenario scenario =
                 PlanJson.read(Files.readString(FILES.resolve(release).resolve("plan.json")));
@@ -143,7 +149,8 @@ final class ReleasedFilesTest {
         "1741c1c, linearizable register, stale read of k1",
         "a182eaa1, invariants, a read was served without a quorum",
         "437e636e, declared-lists, second declaration",
-        "e6e91d45, invariants, a read was served without a quorum"
+        "e6e91d45, invariants, a read was served without a quorum",
+        "270f23da, invariants, a read was served without a quorum"
     })
     void judgesVerifiesAndRepeatsRecords(String release, String check, String sentence)
             throws IOException {
@@ -164,7 +171,8 @@ final class ReleasedFilesTest {
         "e6e91d45, virtual, 1, stale read of k1",
         "e6e91d45, one-jvm, 1, stale read of k1",
         "e6e91d45, virtual-power, 0, 36 operations on 1 key are linearizable",
-        "365a9e97, night/runs/20261230-225943-my-store-register-partition, 1, stale read of k1"
+        "365a9e97, night/runs/20261230-225943-my-store-register-partition, 1, stale read of k1",
+        "270f23da, night/runs/20270104-160326-my-store-register-partition, 1, stale read of k1"
     })
     void judgesAndVerifiesRecordsOfVirtualTime(
             String release, String run, int exitCode, String sentence) throws IOException {
@@ -224,7 +232,15 @@ final class ReleasedFilesTest {
         "e6e91d45, java-store",
         "365a9e97, consul",
         "365a9e97, explored",
-        "365a9e97, http-register"
+        "365a9e97, http-register",
+        "270f23da, consul",
+        "270f23da, explored",
+        "270f23da, go-store",
+        "270f23da, java-store",
+        "270f23da, members",
+        "270f23da, raft",
+        "270f23da, running",
+        "270f23da, store"
     })
     void opensDescriptionsOfSystems(String release, String name) {
         Path description = FILES.resolve(release + "/yaml/" + name + ".yaml");
@@ -235,15 +251,17 @@ final class ReleasedFilesTest {
     /// Where a page showed only operations or tests, the file adds the services of the shop.
     @ParameterizedTest
     @CsvSource({
-        "programs/shop/ordeal.yaml, operations, redis api worker",
-        "programs/wallet/ordeal.yaml, tests, db api",
-        "yaml/services.yaml, operations, redis api worker",
-        "yaml/http.yaml, operations, redis api worker",
-        "yaml/sql.yaml, operations, redis api worker",
-        "yaml/tests.yaml, tests, redis api worker"
+        "365a9e97/programs/shop/ordeal.yaml, operations, redis api worker",
+        "365a9e97/programs/wallet/ordeal.yaml, tests, db api",
+        "365a9e97/yaml/services.yaml, operations, redis api worker",
+        "365a9e97/yaml/http.yaml, operations, redis api worker",
+        "365a9e97/yaml/sql.yaml, operations, redis api worker",
+        "365a9e97/yaml/tests.yaml, tests, redis api worker",
+        "270f23da/yaml/serial.yaml, operations, redis api worker",
+        "270f23da/yaml/tests.yaml, tests, redis api worker"
     })
     void opensDescriptionsWithServices(String file, String workload, String services) {
-        TestedSystem system = Systems.named(FILES + "/365a9e97/" + file).orElseThrow();
+        TestedSystem system = Systems.named(FILES.resolve(file).toString()).orElseThrow();
         assertThat(system.claims().of(workload)).isPresent();
         assertThat(system.services(1).all())
                 .extracting(Service::name)
@@ -260,7 +278,8 @@ final class ReleasedFilesTest {
                 "365a9e97",
                 "d66cbbef",
                 "2361dd8d",
-                "e8cdd63f"
+                "e8cdd63f",
+                "270f23da"
             })
     void everyCommandAndOptionIsStillThere(String release) throws IOException {
         Set<String> now = new TreeSet<>();
@@ -285,7 +304,7 @@ final class ReleasedFilesTest {
     /// Programs read what `check --json` prints. Every check has an input, and what each release printed for it: no key is gone, and
     /// what nights remember is the same.
     @ParameterizedTest
-    @ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45", "365a9e97"})
+    @ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45", "365a9e97", "270f23da"})
     void printsEveryKeyOfEveryCheck(String release) throws IOException {
         Path checks = copy("checks");
         List<String> inputs = Files.readAllLines(checks.resolve("arguments.txt"));
@@ -320,7 +339,7 @@ final class ReleasedFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a182eaa1", "e6e91d45"})
+    @ValueSource(strings = {"a182eaa1", "e6e91d45", "270f23da"})
     void printsEveryKeyForARecord(String release) throws IOException {
         Path json = FILES.resolve(release + "/json");
         ordeal("check", copy(release + "/record").toString(), "--json");

@@ -37,7 +37,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 /// Runs the code on the pages of earlier releases, as those builds compiled it: who copied it has a jar that goes on working. `pages.jar` has
 /// the classes, and their sources are beside it. The pages of `365a9e97` compile to the same classes as those of `e6e91d45`.
 @ParameterizedClass
-@ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45"})
+@ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45", "270f23da"})
 @Tag("landing")
 final class ReleasedPagesTest {
     private final URLClassLoader pages;

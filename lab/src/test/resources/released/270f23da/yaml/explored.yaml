@@ -1,0 +1,25 @@
+name: store
+nodes: 3
+ports: {client: 8000, peer: 9000}
+start: [python3, server.py, --id, "{id}", --client, "{listen:client}", --peer, "{listen:peer}",
+        --others, "{others:{id}={address:peer}}", --data, "{data}", --fixed]
+environment: {PYTHONUNBUFFERED: "1"}
+files: {"conf/id.txt": "{id} is node {n}\n"}
+links: proxy
+ready: tcp
+leader: [test, "{id}", =, n1]
+client: [python3, client.py]
+claims: {register: linearizable}
+settings:
+  SNAPSHOT_ENTRIES: [10000, 50, 5]
+chores:
+  compact: [./admin, compact, "{address:client}"]
+tolerates: {power: false, clock: true}
+invariants:
+  one leader for each term: {one_value: 'leads in term (\d+)'}
+  the term never falls: {never_falls: 'is in term (\d+)'}
+  raft:
+    applied: 'applies (?<index>\d+) of term (?<term>\d+): (?<key>[^=]*)=(?<value>.*)'
+    leads: 'leads in term (\d+)'
+    votes: 'votes for (?<candidate>\S+) in term (?<term>\d+)'
+data_files: ["wal/*.log", "snapshots/**"]
