@@ -49,6 +49,8 @@
     <!-- One timestamp for every archive entry: the same sources give the same jars. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>21</maven.compiler.release>
+    <!-- A build that names one of these versions gets the code that "mvn install" has installed last. -->
+    <ordeal.formerVersions>0.1.0-SNAPSHOT 0.1.0 0.2.0 0.3.0 0.4.0</ordeal.formerVersions>
 
     <grpc.version>1.86.0</grpc.version>
     <!-- Newer versions of the generator do not resolve for Linux. gRPC runs the code of older ones. -->
@@ -380,6 +382,11 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-install-plugin</artifactId>
+          <version>3.1.4</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.3.1</version>
         </plugin>
@@ -663,9 +670,8 @@
         </plugins>
       </build>
     </profile>
-    <!-- Builds that name an earlier release or 0.1.0-SNAPSHOT get the code that is installed. The snapshot is a relocation. The others are
-         copies, because Gradle does not follow a relocation that changes only the version. -->
     <profile>
+      <!-- Installs each library under the versions in ordeal.formerVersions too. -->
       <id>former-version</id>
       <activation>
         <file>
@@ -676,122 +682,22 @@
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-resources-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>former-version</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>copy-resources</goal>
-                </goals>
-                <configuration>
-                  <encoding>UTF-8</encoding>
-                  <outputDirectory>${project.build.directory}/former-versions</outputDirectory>
-                  <resources>
-                    <resource>
-                      <directory>${maven.multiModuleProjectDirectory}/.mvn/former-versions</directory>
-                      <filtering>true</filtering>
-                    </resource>
-                  </resources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <id>former-poms</id>
-                <phase>verify</phase>
+                <id>former-versions</id>
+                <phase>install</phase>
                 <goals>
                   <goal>run</goal>
                 </goals>
                 <configuration>
                   <target>
-                    <copy file="pom.xml" tofile="${project.build.directory}/former-versions/0.1.0.pom" encoding="UTF-8" overwrite="true">
-                      <filterchain>
-                        <replacestring from="&lt;/parent>" to="&lt;/parent>&lt;version>0.1.0&lt;/version>"/>
-                      </filterchain>
-                    </copy>
-                    <copy file="pom.xml" tofile="${project.build.directory}/former-versions/0.2.0.pom" encoding="UTF-8" overwrite="true">
-                      <filterchain>
-                        <replacestring from="&lt;/parent>" to="&lt;/parent>&lt;version>0.2.0&lt;/version>"/>
-                      </filterchain>
-                    </copy>
-                    <copy file="pom.xml" tofile="${project.build.directory}/former-versions/0.3.0.pom" encoding="UTF-8" overwrite="true">
-                      <filterchain>
-                        <replacestring from="&lt;/parent>" to="&lt;/parent>&lt;version>0.3.0&lt;/version>"/>
-                      </filterchain>
-                    </copy>
-                    <copy file="pom.xml" tofile="${project.build.directory}/former-versions/0.4.0.pom" encoding="UTF-8" overwrite="true">
-                      <filterchain>
-                        <replacestring from="&lt;/parent>" to="&lt;/parent>&lt;version>0.4.0&lt;/version>"/>
-                      </filterchain>
-                    </copy>
+                    <ant antfile="${maven.multiModuleProjectDirectory}/.mvn/former-versions/build.xml" target="install-library">
+                      <property name="root.directory" location="${maven.multiModuleProjectDirectory}"/>
+                      <property name="module.pom" location="${basedir}/pom.xml"/>
+                      <property name="module.jar" location="${project.build.directory}/${project.build.finalName}.jar"/>
+                    </ant>
                   </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-install-plugin</artifactId>
-            <version>3.1.4</version>
-            <executions>
-              <execution>
-                <id>former-version</id>
-                <phase>install</phase>
-                <goals>
-                  <goal>install-file</goal>
-                </goals>
-                <configuration>
-                  <file>${project.build.directory}/former-versions/library.pom</file>
-                  <pomFile>${project.build.directory}/former-versions/library.pom</pomFile>
-                </configuration>
-              </execution>
-              <execution>
-                <id>copy-as-0.1.0</id>
-                <phase>install</phase>
-                <goals>
-                  <goal>install-file</goal>
-                </goals>
-                <configuration>
-                  <file>${project.artifact.file}</file>
-                  <pomFile>${project.build.directory}/former-versions/0.1.0.pom</pomFile>
-                </configuration>
-              </execution>
-              <execution>
-                <id>copy-as-0.2.0</id>
-                <phase>install</phase>
-                <goals>
-                  <goal>install-file</goal>
-                </goals>
-                <configuration>
-                  <file>${project.artifact.file}</file>
-                  <pomFile>${project.build.directory}/former-versions/0.2.0.pom</pomFile>
-                </configuration>
-              </execution>
-              <execution>
-                <id>copy-as-0.3.0</id>
-                <phase>install</phase>
-                <goals>
-                  <goal>install-file</goal>
-                </goals>
-                <configuration>
-                  <file>${project.artifact.file}</file>
-                  <pomFile>${project.build.directory}/former-versions/0.3.0.pom</pomFile>
-                </configuration>
-              </execution>
-              <execution>
-                <id>copy-as-0.4.0</id>
-                <phase>install</phase>
-                <goals>
-                  <goal>install-file</goal>
-                </goals>
-                <configuration>
-                  <file>${project.artifact.file}</file>
-                  <pomFile>${project.build.directory}/former-versions/0.4.0.pom</pomFile>
                 </configuration>
               </execution>
             </executions>

@@ -83,7 +83,6 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- Builds that import an earlier release or 0.1.0-SNAPSHOT get the version that is installed. -->
   <build>
     <plugins>
       <plugin>
@@ -94,97 +93,27 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
-        <executions>
-          <execution>
-            <id>former-version</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>copy-resources</goal>
-            </goals>
-            <configuration>
-              <encoding>UTF-8</encoding>
-              <outputDirectory>${project.build.directory}/former-versions</outputDirectory>
-              <resources>
-                <resource>
-                  <directory>${maven.multiModuleProjectDirectory}/.mvn/former-versions</directory>
-                  <filtering>true</filtering>
-                </resource>
-              </resources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
         <version>3.1.4</version>
+      </plugin>
+      <plugin>
+        <!-- Builds that import an earlier version get this one. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
         <executions>
           <execution>
-            <id>former-version</id>
+            <id>former-versions</id>
             <phase>install</phase>
             <goals>
-              <goal>install-file</goal>
+              <goal>run</goal>
             </goals>
             <configuration>
-              <file>${project.build.directory}/former-versions/bom.pom</file>
-              <pomFile>${project.build.directory}/former-versions/bom.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>bom-0.1.0</id>
-            <phase>install</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/former-versions/bom-0.1.0.pom</file>
-              <pomFile>${project.build.directory}/former-versions/bom-0.1.0.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>bom-0.2.0</id>
-            <phase>install</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/former-versions/bom-0.2.0.pom</file>
-              <pomFile>${project.build.directory}/former-versions/bom-0.2.0.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>bom-0.3.0</id>
-            <phase>install</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/former-versions/bom-0.3.0.pom</file>
-              <pomFile>${project.build.directory}/former-versions/bom-0.3.0.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>bom-0.4.0</id>
-            <phase>install</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/former-versions/bom-0.4.0.pom</file>
-              <pomFile>${project.build.directory}/former-versions/bom-0.4.0.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>plugins-0.1.0</id>
-            <phase>install</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/former-versions/plugins-0.1.0.pom</file>
-              <pomFile>${project.build.directory}/former-versions/plugins-0.1.0.pom</pomFile>
+              <target>
+                <ant antfile="${maven.multiModuleProjectDirectory}/.mvn/former-versions/build.xml" target="install-bom">
+                  <property name="root.directory" location="${maven.multiModuleProjectDirectory}"/>
+                </ant>
+              </target>
             </configuration>
           </execution>
         </executions>
