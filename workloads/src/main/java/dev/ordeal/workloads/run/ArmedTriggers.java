@@ -30,7 +30,7 @@ final class ArmedTriggers {
                 awaited -> awaitReached(trigger, fromNanos, over));
     }
 
-    /// The same for one caller, who gives up when `bound` completes.
+    /// Waits for the event on behalf of one caller, who gives up when `bound` completes.
     CompletableFuture<Optional<NodeId>> awaitReached(
             Trigger trigger, long fromNanos, CompletableFuture<?> bound) {
         CompletableFuture<Optional<NodeId>> reached = new CompletableFuture<>();

@@ -41,7 +41,7 @@ final class Clients implements AutoCloseable {
     /// operations of the load, and all of them would fail.
     private static final long AFTER_FAILURE_NANOS = 200_000_000L;
 
-    /// The same in real time while the whole cluster is down. Clients that keep reconnecting take the cores from starting nodes.
+    /// The pause of a client in real time while the whole cluster is down. Clients that keep reconnecting take the cores from starting nodes.
     private static final long IN_OUTAGE_NANOS = 800_000_000L;
 
     /// The cluster counts as down after this many failures for each client, without an answer to any.

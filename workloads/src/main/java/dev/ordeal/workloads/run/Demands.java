@@ -22,7 +22,7 @@ final class Demands {
     /// limit.
     private static final long PAUSES_PER_ELAPSED_TIME = 40;
 
-    /// The same where each demand may start a program.
+    /// The divisor for longer pauses, where each demand may start a program.
     private static final long PAUSES_OF_KINDS = 5;
 
     private final Workload workload;

@@ -49,7 +49,7 @@ final class IsolationProbe {
     /// Completes when the isolated node has had its chance to answer the first round.
     final CompletableFuture<Void> firstRound = new CompletableFuture<>();
 
-    /// The same for the late round.
+    /// Completes when the isolated node has had its chance to answer the late round.
     final CompletableFuture<Void> lateRound = new CompletableFuture<>();
 
     /// The changes that have gone to the isolated node.

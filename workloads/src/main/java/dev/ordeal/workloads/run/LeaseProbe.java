@@ -96,7 +96,7 @@ final class LeaseProbe {
                 && beganNanos >= isolation.sinceNanos;
     }
 
-    /// Of the latest change; it stays due until [#noteReadBack].
+    /// Returns the read of the latest change, which stays due until [#noteReadBack].
     Optional<ReadBack> dueReadBack() {
         return isolation == null || unreadChange == null
                 ? Optional.empty()

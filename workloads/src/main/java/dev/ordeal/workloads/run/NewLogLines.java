@@ -14,7 +14,7 @@ import java.util.Map;
 
 /// What the nodes have logged since this object was made.
 final class NewLogLines {
-    /// The limit for the lines of each node. A stack trace has its cause at the start in some languages, and at the end in others.
+    /// So many of the first lines of each node are kept. A stack trace has its cause at the start in some languages, and at the end in others.
     private static final int FIRST_LINES = 8;
 
     private static final int LAST_LINES = 12;

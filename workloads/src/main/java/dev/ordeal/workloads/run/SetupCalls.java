@@ -87,7 +87,7 @@ final class SetupCalls {
         return send(operation, () -> clients.free(client, operation));
     }
 
-    /// The same through a client of this node.
+    /// Sends an operation once, through a client of this node.
     CompletableFuture<Optional<Call>> sendTo(NodeId node, Operation operation) {
         return clients.pool.hasClientOf(node)
                 ? send(operation, () -> clients.pool.freeAt(node))
