@@ -86,11 +86,8 @@ record Cause(
             return run.serialEpisode().get().strikes();
         }
         long damagedNanos = violation.damagedNanos(run);
-        List<Integer> covered =
-                run.triage().shrunk() ? List.of() : run.timeline.findCoveredStrikes();
         List<Timeline.Strike> strikes =
                 run.timeline.struck().stream()
-                        .filter(strike -> !covered.contains(strike.id()))
                         .filter(strike -> strike.fromNanos() <= damagedNanos)
                         .toList();
         return run.failureStreak()

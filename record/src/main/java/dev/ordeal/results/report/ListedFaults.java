@@ -15,6 +15,7 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
     static final int MAX_NEAR_DAMAGE = 3;
     private static final int MAX_AT_NODES = 4;
     private static final int MAX_SHRUNK = 12;
+    private static final String MERGED = "; equal ones at the same time are listed once";
 
     /// For a replicated system: all strikes that shrinking kept, or else those that hit the nodes of the evidence or their
     /// leaders.
@@ -85,8 +86,12 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
             Comparator<Timeline.Strike> order,
             ChosenViolation violation,
             String remark) {
+        List<Timeline.Strike> distinct =
+                candidates.stream()
+                        .filter(strike -> candidates.stream().noneMatch(strike::isCoveredBy))
+                        .toList();
         List<Timeline.Strike> shown =
-                candidates.reversed().stream()
+                distinct.reversed().stream()
                         .sorted(order)
                         .limit(count)
                         .sorted(Comparator.comparingLong(Timeline.Strike::fromNanos))
@@ -96,7 +101,8 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
         return new ListedFaults(
                 shown,
                 remark
-                        + (shown.size() < candidates.size() ? selection : "")
+                        + (distinct.size() < candidates.size() ? MERGED : "")
+                        + (shown.size() < distinct.size() ? selection : "")
                         + (shown.isEmpty() ? "." : ":"));
     }
 

@@ -73,7 +73,7 @@ record Timeline(
 
         /// Whether this strike added nothing, because the other one cut the same links, or held the same nodes down, for all of its
         /// time. Of two strikes with equal times, the one with the lower id covers the other.
-        private boolean isCoveredBy(Strike other) {
+        boolean isCoveredBy(Strike other) {
             boolean hasSameEffect =
                     List.of("partition", "pause", "kill").contains(kind)
                             && fault.equals(other.fault)
@@ -209,7 +209,7 @@ record Timeline(
         return strikes.stream().filter(strike -> strike.skipped() == null).toList();
     }
 
-    /// Returns the ids of the strikes that only repeated a fault which was in force anyway. The first screen leaves them out, because
+    /// Returns the ids of the strikes that only repeated a fault which was in force anyway. The picture of the evidence leaves them out, because
     /// they would look like duplicates.
     List<Integer> findCoveredStrikes() {
         List<Strike> struck = struck();

@@ -165,8 +165,8 @@ final class NodeReportTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"n2, 190, 1 fault", "n2, 196, 2 faults", "n1, 190, 2 faults"})
-    void aFaultWithinAnEqualOneIsNotListed(String node, long end, String count) throws IOException {
+    @CsvSource({"n2, 190, 1", "n2, 196, 2", "n1, 190, 2"})
+    void aFaultWithinAnEqualOneIsNotListed(String node, long end, int listed) throws IOException {
         run.withStaleRead();
         String first = "'strike':1,'fault':'pause one','nodes':['n2'],'phase':";
         String second = "'strike':2,'fault':'pause one','nodes':['" + node + "'],'phase':";
@@ -177,8 +177,11 @@ final class NodeReportTest {
         run.nemesis(end, "pause", second + "'heal'");
         run.nemesis(195, "pause", first + "'heal'");
 
-        assertThat(run.report("virtual", REGISTER).brief())
-                .contains(count + " came before the violation");
+        String brief = run.report("virtual", REGISTER).brief();
+
+        assertThat(brief).contains("2 faults came before the violation");
+        assertThat(brief.lines().filter(line -> line.contains("was paused"))).hasSize(listed);
+        assertThat(brief.contains("are listed once")).isEqualTo(listed == 1);
     }
 
     @Test
