@@ -51,6 +51,8 @@ public final class BoundedMatcher {
         }
     }
 
+    /// Returns whether one of the patterns occurs in the line.
+    ///
     /// @param inDoubt whether a pattern that is given up counts as found
     public boolean findsAny(List<Pattern> patterns, String line, boolean inDoubt) {
         for (Pattern pattern : patterns) {

@@ -106,6 +106,8 @@ public final class LoggedFacts {
         incarnation++;
     }
 
+    /// Records the facts that the patterns find in a line of the log.
+    ///
     /// @param line one with its line break, because a line that a crash cut short may look like another entry
     public void read(String line, long nanos) {
         for (LogInvariant invariant : invariants) {

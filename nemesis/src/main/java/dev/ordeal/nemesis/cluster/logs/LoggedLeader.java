@@ -22,6 +22,8 @@ public final class LoggedLeader {
         this.patterns = patterns;
     }
 
+    /// Notes that the node has become the leader, if a line of its log says so.
+    ///
     /// @param finder searches one line of the node's log for a pattern
     public void read(NodeId node, Function<Pattern, Optional<MatchResult>> finder) {
         for (Pattern pattern : patterns) {

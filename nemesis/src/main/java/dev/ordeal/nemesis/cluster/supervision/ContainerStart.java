@@ -93,6 +93,8 @@ public final class ContainerStart {
                 .forEach(machine -> progress.put(machine, new Progress()));
     }
 
+    /// Starts all containers in the order of their dependencies, and waits until they are ready.
+    ///
     /// @throws ClusterException at the first failure
     public void run() throws InterruptedException {
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
