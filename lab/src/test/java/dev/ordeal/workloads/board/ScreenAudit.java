@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -100,7 +101,20 @@ final class ScreenAudit {
     List<String> falseLines(String screen) {
         // The table of logs is tested in finding.md, where its cells are delimited.
         String withoutTable = screen.replaceFirst("(?s)\n  index  .*?\n(?=Evidence)", "\n");
-        return withoutTable.lines().map(String::strip).filter(line -> !lines.isTrue(line)).toList();
+        return withoutTable
+                .lines()
+                .map(String::strip)
+                .filter(line -> !lines.isTrue(line) && !lines.isTrue(expandRepetitions(line)))
+                .toList();
+    }
+
+    /// Writes out what a report has shortened to `---…(×500)`, so that it can be compared with the record.
+    private static String expandRepetitions(String line) {
+        return Pattern.compile("(.)\\1\\1…\\(×(\\d+)\\)")
+                .matcher(line)
+                .replaceAll(shortened ->
+                        Matcher.quoteReplacement(
+                                shortened.group(1).repeat(Integer.parseInt(shortened.group(2)))));
     }
 
     /// The same for the table of logs and the course of events in `finding.md`.
@@ -115,6 +129,7 @@ final class ScreenAudit {
                         .dropWhile(line -> !line.startsWith("| `index`"))
                         .takeWhile(line -> line.startsWith("|"))
                         .filter(line -> !line.startsWith("|-"))
+                        .map(ScreenAudit::expandRepetitions)
                         .map(line ->
                                 List.of(line.substring(3, line.length() - 3).split("` \\| `", -1)))
                         .toList();
