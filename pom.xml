@@ -6,7 +6,7 @@
 
   <groupId>dev.ordeal</groupId>
   <artifactId>ordeal</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
 
   <name>Ordeal</name>
@@ -50,7 +50,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>21</maven.compiler.release>
     <!-- A build that names one of these versions gets the code that "mvn install" has installed last. -->
-    <ordeal.formerVersions>0.1.0-SNAPSHOT 0.1.0 0.2.0 0.3.0 0.4.0</ordeal.formerVersions>
+    <ordeal.formerVersions>0.1.0-SNAPSHOT 0.1.0 0.2.0 0.3.0 0.4.0 0.5.0</ordeal.formerVersions>
 
     <grpc.version>1.86.0</grpc.version>
     <!-- Newer versions of the generator do not resolve for Linux. gRPC runs the code of older ones. -->
