@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.fault;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Fault.Lasting;
@@ -41,6 +42,7 @@ public record Partition(Shape shape) implements OwnFault {
     }
 
     @Override
+    @Internal
     public boolean mustBeNamed() {
         return shape == Shape.BRIDGE || shape == Shape.NO_ROUTE;
     }
