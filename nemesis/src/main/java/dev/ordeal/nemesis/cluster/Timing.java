@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param idleSlack null: all timers are exact
 /// @param endsFaultsAtFailover whether the strikes come one after the other, each is lifted soon after the other nodes have answered,
 ///     and the load ends after the last
+/// @param compilesInForeground whether a thread of a JVM waits for the compilation of its hot methods, which makes a start cheaper
 public record Timing(
         long latencyNanos,
         long syncNanos,
@@ -35,7 +37,8 @@ public record Timing(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Round> laterRounds,
         @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
                 @Nullable IdleSlack idleSlack,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean endsFaultsAtFailover) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean endsFaultsAtFailover,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean compilesInForeground) {
     public static final Timing CALM = new Timing(300_000, 1_000_000, false, List.of());
 
     private static final long MOST_NANOS = 10_000_000_000L;
@@ -116,39 +119,23 @@ public record Timing(
                 false,
                 List.of(),
                 null,
+                false,
                 false);
     }
 
     /// The same speeds, with a fast start, cheap idle time, and test commands that back off.
     public Timing forApplication(long timeoutNanos) {
-        return new Timing(
-                latencyNanos,
-                syncNanos,
-                cutsReset,
-                branches,
-                true,
-                true,
-                timeoutNanos,
-                true,
-                laterRounds,
-                idleSlack,
-                endsFaultsAtFailover);
+        return copy(next -> {
+            next.startsFast = true;
+            next.sleepsWhenIdle = true;
+            next.loadTimeoutNanos = timeoutNanos;
+            next.backsOff = true;
+        });
     }
 
     /// The same, but a link that heals delivers what it has held.
     public Timing withoutResets() {
-        return new Timing(
-                latencyNanos,
-                syncNanos,
-                false,
-                branches,
-                startsFast,
-                sleepsWhenIdle,
-                loadTimeoutNanos,
-                backsOff,
-                laterRounds,
-                idleSlack,
-                endsFaultsAtFailover);
+        return copy(next -> next.cutsReset = false);
     }
 
     public Timing withCalmSpeeds() {
@@ -160,63 +147,22 @@ public record Timing(
     }
 
     public Timing withSpeeds(long latency, long sync) {
-        return new Timing(
-                latency,
-                sync,
-                cutsReset,
-                branches,
-                startsFast,
-                sleepsWhenIdle,
-                loadTimeoutNanos,
-                backsOff,
-                laterRounds,
-                idleSlack,
-                endsFaultsAtFailover);
+        return copy(next -> {
+            next.latencyNanos = latency;
+            next.syncNanos = sync;
+        });
     }
 
     public Timing sleepingWhenIdle() {
-        return new Timing(
-                latencyNanos,
-                syncNanos,
-                cutsReset,
-                branches,
-                startsFast,
-                true,
-                loadTimeoutNanos,
-                backsOff,
-                laterRounds,
-                idleSlack,
-                endsFaultsAtFailover);
+        return copy(next -> next.sleepsWhenIdle = true);
     }
 
     public Timing withLaterRounds(List<Round> rounds) {
-        return new Timing(
-                latencyNanos,
-                syncNanos,
-                cutsReset,
-                branches,
-                startsFast,
-                sleepsWhenIdle,
-                loadTimeoutNanos,
-                backsOff,
-                rounds,
-                idleSlack,
-                endsFaultsAtFailover);
+        return copy(next -> next.laterRounds = rounds);
     }
 
     public Timing withIdleSlack(@Nullable IdleSlack slack) {
-        return new Timing(
-                latencyNanos,
-                syncNanos,
-                cutsReset,
-                branches,
-                startsFast,
-                sleepsWhenIdle,
-                loadTimeoutNanos,
-                backsOff,
-                laterRounds,
-                slack,
-                endsFaultsAtFailover);
+        return copy(next -> next.idleSlack = slack);
     }
 
     /// The same until the load ends, and with exact timers from then on.
@@ -227,32 +173,54 @@ public record Timing(
     }
 
     public Timing endingFaultsAtFailover() {
-        return new Timing(
-                latencyNanos,
-                syncNanos,
-                cutsReset,
-                branches,
-                startsFast,
-                sleepsWhenIdle,
-                loadTimeoutNanos,
-                backsOff,
-                laterRounds,
-                idleSlack,
-                true);
+        return copy(next -> next.endsFaultsAtFailover = true);
+    }
+
+    public Timing compilingInForeground() {
+        return copy(next -> next.compilesInForeground = true);
     }
 
     public Timing branched(long atNanos, long seed) {
-        return new Timing(
-                latencyNanos,
-                syncNanos,
-                cutsReset,
-                Stream.concat(branches.stream(), Stream.of(new Branch(atNanos, seed))).toList(),
-                startsFast,
-                sleepsWhenIdle,
-                loadTimeoutNanos,
-                backsOff,
-                laterRounds,
-                idleSlack,
-                endsFaultsAtFailover);
+        List<Branch> more =
+                Stream.concat(branches.stream(), Stream.of(new Branch(atNanos, seed))).toList();
+        return copy(next -> next.branches = more);
+    }
+
+    private Timing copy(Consumer<Builder> change) {
+        Builder next = new Builder();
+        change.accept(next);
+        return next.build();
+    }
+
+    /// Begins with the components of this timing.
+    private final class Builder {
+        long latencyNanos = latencyNanos();
+        long syncNanos = syncNanos();
+        boolean cutsReset = cutsReset();
+        List<Branch> branches = branches();
+        boolean startsFast = startsFast();
+        boolean sleepsWhenIdle = sleepsWhenIdle();
+        long loadTimeoutNanos = loadTimeoutNanos();
+        boolean backsOff = backsOff();
+        List<Round> laterRounds = laterRounds();
+        @Nullable IdleSlack idleSlack = idleSlack();
+        boolean endsFaultsAtFailover = endsFaultsAtFailover();
+        boolean compilesInForeground = compilesInForeground();
+
+        Timing build() {
+            return new Timing(
+                    latencyNanos,
+                    syncNanos,
+                    cutsReset,
+                    branches,
+                    startsFast,
+                    sleepsWhenIdle,
+                    loadTimeoutNanos,
+                    backsOff,
+                    laterRounds,
+                    idleSlack,
+                    endsFaultsAtFailover,
+                    compilesInForeground);
+        }
     }
 }

@@ -41,7 +41,7 @@ final class LinuxHost extends VirtualHost {
     private final ImageMachines images = new ImageMachines(spec, this);
     private final StubMachines stubs = new StubMachines(spec);
 
-    private final Supervisor supervisor = new LinuxSupervisor();
+    private final LinuxSupervisor supervisor = new LinuxSupervisor();
     private final Map<NodeId, ContainerNetwork> networks = new ConcurrentSkipListMap<>();
 
     /// The host names that containers looked up and no service has. On Docker they might resolve.
@@ -129,7 +129,10 @@ final class LinuxHost extends VirtualHost {
 
     Machine linuxMachine(NodeId node, Path directory) {
         List<String> properties = List.of("-D" + JavaProgram.SIMULATED + "=true");
-        Equipment forJvms = Machine.outside(() -> new JvmEquipment(spec.seed(), properties));
+        Equipment forJvms =
+                Machine.outside(() ->
+                        new JvmEquipment(
+                                spec.seed(), properties, supervisor.compilesInForeground()));
         Path asserted = published.containsKey(node) ? directory : spec.directory();
         Equipment equipment = stubs.withTrust(new AssertionSinks(forJvms, view(node), asserted));
         Machine machine =

@@ -30,9 +30,17 @@ final class LinuxSupervisor implements Supervisor {
 
     private List<NodeId> allNodes = List.of();
 
+    /// The first timing of a run decides this. Later ones only change its speeds.
+    private boolean compilesInForeground;
+
+    boolean compilesInForeground() {
+        return compilesInForeground;
+    }
+
     @Override
     public void apply(Timing timing, List<NodeId> nodes) {
         allNodes = nodes;
+        compilesInForeground |= timing.compilesInForeground();
         World world = VirtualHost.simulation().world;
         if (timing.cutsReset()) {
             world.net.letCutsReset();

@@ -28,6 +28,8 @@ final class PointsIT {
 
     @TempDir private Path folder;
 
+    private boolean compilesInForeground;
+
     /// Two threads count, once with a lock and once without.
     static final class Counting {
         static final int EACH = 1_000;
@@ -82,7 +84,7 @@ final class PointsIT {
     private List<String> run(Class<?> program, String name, String script)
             throws IOException, InterruptedException {
         SimulatedMachines machines = new SimulatedMachines(folder.resolve(name), 1);
-        machines.equipment = new JvmEquipment(1, List.of());
+        machines.equipment = new JvmEquipment(1, List.of(), compilesInForeground);
         List<String> command =
                 List.of(
                         "sh",
@@ -116,6 +118,19 @@ final class PointsIT {
     }
 
     @Test
+    void compilingInTheForegroundKeepsThePointsAndRepeats() throws Exception {
+        compilesInForeground = true;
+        String script = "\"$0\" -XX:+PrintCommandLineFlags \"$@\"";
+
+        List<String> printed = run(Counting.class, "first", script);
+
+        assertThat(printed.get(0))
+                .contains("-XX:-BackgroundCompilation", "-XX:CompileThresholdScaling=10");
+        assertThat(Integer.parseInt(printed.get(2))).isLessThan(2 * Counting.EACH);
+        assertThat(run(Counting.class, "again", script)).isEqualTo(printed);
+    }
+
+    @Test
     void aJvmThatCannotLoadAgentsRunsWithout() throws Exception {
         String script = "echo --limit-modules java.base > options; \"$0\" @options \"$@\"";
 
@@ -125,7 +140,7 @@ final class PointsIT {
     @Test
     void aProgramGetsItsOptionsOnceAndBeforeItsArguments() throws Exception {
         SimulatedMachines machines = new SimulatedMachines(folder, 1);
-        machines.equipment = new JvmEquipment(1, List.of("-Da=ä", "-Db=2"));
+        machines.equipment = new JvmEquipment(1, List.of("-Da=ä", "-Db=2"), false);
         // No JVM, so it has nothing for agents.
         Path java = Files.createDirectories(machines.own("one").resolve("bin")).resolve("java");
         Files.copy(Path.of("/bin/echo"), java, StandardCopyOption.COPY_ATTRIBUTES);

@@ -3,7 +3,6 @@ package dev.ordeal.workloads.search.guided;
 import static dev.ordeal.workloads.search.strategy.Window.SECOND;
 
 import dev.ordeal.nemesis.NodeId;
-import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;
@@ -13,6 +12,7 @@ import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.coverage.Candidate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -57,7 +57,8 @@ record SurveyPlans(Space space, Swarm swarm) {
                 planLoad(nodes, HEALTHY_NANOS + strikes.size() * (MAX_FAULT_NANOS + HEALTHY_NANOS));
         Scenario plan = calm.continued(0, strikes, calm.endNanos()).whole();
         return new Candidate(
-                plan.withTiming(Timing.CALM.endingFaultsAtFailover()), calm.endNanos());
+                plan.withTiming(Objects.requireNonNull(plan.timing()).endingFaultsAtFailover()),
+                calm.endNanos());
     }
 
     /// Selects the mildest fault that causes a failover; empty if the system can have none.

@@ -63,7 +63,8 @@ final class Swarm {
         Size size = new Size(nodes, 10 * nodes, rate, keys, lengthNanos, SECOND);
         RunSpec spec = spec(size, base.seed(), base.options());
         return new Candidate(
-                scenario(spec, OperationMix.CHANGES, Timing.CALM), spec.time().toNanos());
+                scenario(spec, OperationMix.CHANGES, Timing.CALM.compilingInForeground()),
+                spec.time().toNanos());
     }
 
     /// The ranges from which the length of a load, in elections, the number of its operations and that of its clients are drawn.
@@ -143,10 +144,11 @@ final class Swarm {
                                 : Weights.SLOW_DISKS_WITH_FAST_LINKS_PERCENT);
         Timing timing =
                 new Timing(
-                        speed(hasSlowLinks, slowest, rng),
-                        speed(hasSlowDisks, slowest / 2, rng),
-                        rng.percent(Weights.CUTS_RESET_PERCENT),
-                        List.of());
+                                speed(hasSlowLinks, slowest, rng),
+                                speed(hasSlowDisks, slowest / 2, rng),
+                                rng.percent(Weights.CUTS_RESET_PERCENT),
+                                List.of())
+                        .compilingInForeground();
         return new Candidate(
                 scenario(spec(size, rng.seed(), options), drawnMix(rng), timing), length);
     }

@@ -27,14 +27,25 @@ public final class JvmEquipment implements Equipment {
                     "--limit-modules|-Djava\\.system\\.class\\.loader|-Xshare:(dump|on)"
                             + "|-XX:(SharedArchiveFile|ArchiveClassesAtExit|\\+RecordDynamicDumpInfo|AOTCache|AOTMode)");
 
+    /// Only one thread runs at a time, so a compiler thread gets no turn while another thread computes without system calls, as in a
+    /// start. That thread would stay in the interpreter, and take up to three times as long.
+    private static final String FOREGROUND_COMPILATION = "-XX:-BackgroundCompilation";
+
+    /// Each compilation in the foreground costs some system calls, so only hotter methods get one. Java 8 lacks this option.
+    private static final String FEWER_COMPILATIONS = "-XX:CompileThresholdScaling=10";
+
     private final String agent;
+    private final boolean compilesInForeground;
     private final List<String> properties;
     private final Map<String, byte[]> files;
 
     /// To be called outside of a simulation, where files are real.
     ///
     /// @param properties options that every JVM gets, such as `-Dname=value`
-    public JvmEquipment(long seed, List<String> properties) throws IOException {
+    /// @param compilesInForeground whether a thread waits for the compilation of its hot methods
+    public JvmEquipment(long seed, List<String> properties, boolean compilesInForeground)
+            throws IOException {
+        this.compilesInForeground = compilesInForeground;
         this.agent = "-javaagent:" + JAR + "=" + seed;
         this.properties = List.copyOf(properties);
         this.files = Map.of(JAR, PointsJar.bytes());
@@ -46,6 +57,12 @@ public final class JvmEquipment implements Equipment {
             return List.of();
         }
         List<String> options = new ArrayList<>(properties);
+        if (compilesInForeground) {
+            options.add(FOREGROUND_COMPILATION);
+            if (hasFile(program, "lib/modules")) {
+                options.add(FEWER_COMPILATIONS);
+            }
+        }
         if (hasAgents(program) && given(program).noneMatch(WITHOUT_AGENTS.asPredicate())) {
             options.add(agent);
         }
@@ -55,8 +72,12 @@ public final class JvmEquipment implements Equipment {
     }
 
     private static boolean hasAgents(Loaded java) {
-        String home = java.path().substring(0, java.path().length() - JAVA.length());
-        return FOLDERS.stream().anyMatch(each -> java.exists(home + each + "/libinstrument.so"));
+        return FOLDERS.stream().anyMatch(each -> hasFile(java, each + "/libinstrument.so"));
+    }
+
+    /// @param path relative to the JVM's home directory
+    private static boolean hasFile(Loaded java, String path) {
+        return java.exists(java.path().substring(0, java.path().length() - JAVA.length()) + path);
     }
 
     /// The texts from which a JVM takes its options.
