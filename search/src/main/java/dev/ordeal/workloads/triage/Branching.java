@@ -35,15 +35,10 @@ record Branching(Shrunk shrunk, Cancellation deadline) {
     private static final int MOST_EVENTS = 60;
     private static final long BEFORE_STRIKE_NANOS = 1_000_000;
 
-    /// When the violation of a run was evident.
-    static long evidenceNanos(Shrunk violated) {
-        return EvidenceTime.findInHistory(violated.violation(), violated.outcome().history());
-    }
-
     /// Empty if there was no time for two moments.
     Optional<Inevitability> find() throws InterruptedException {
         List<Inevitability.Moment> moments =
-                new ArrayList<>(List.of(measure(0), measure(evidenceNanos(shrunk))));
+                new ArrayList<>(List.of(measure(0), measure(shrunk.findEvidenceNanos())));
         if (deadline.isCancelled()) {
             return Optional.empty();
         }

@@ -254,7 +254,7 @@ final class Shrinker {
                         .flatMap(evidence -> evidence.operations().stream())
                         .mapToLong(history::invokedNanos);
         LongStream evidenceTimes =
-                LongStream.concat(LongStream.of(Branching.evidenceNanos(result())), invocations);
+                LongStream.concat(LongStream.of(result().findEvidenceNanos()), invocations);
         take(new Excerpts(best).before(evidenceTimes.map(nanos -> nanos - loadNanos)));
         boolean isSmaller = true;
         while (isSmaller) {
@@ -264,7 +264,7 @@ final class Shrinker {
 
     /// Leaves out what came after the evidence. The run is the same until then.
     private void endAtEvidence() {
-        long evidenceNanos = Branching.evidenceNanos(result());
+        long evidenceNanos = result().findEvidenceNanos();
         long endNanos =
                 evidenceNanos - Features.phaseNanos(outcome.history(), RunPhase.LOAD) + MILLI;
         take(

@@ -32,6 +32,11 @@ public record Shrunk(Violation violation, Outcome outcome, int runs, End end, bo
         return violation.plan();
     }
 
+    /// The time of its history at which the violation was evident.
+    long findEvidenceNanos() {
+        return EvidenceTime.findInHistory(violation, outcome.history());
+    }
+
     public int strikes() {
         return scenario().strikes().size();
     }
