@@ -135,8 +135,10 @@ final class ExploreBench extends OrdealCommand {
         try {
             for (Map.Entry<String, BenchmarkProgram> entry : bugs.entrySet()) {
                 String bug = entry.getKey();
+                BenchmarkProgram program = entry.getValue();
+                Path description = program.describe(bug.substring(bug.indexOf('/') + 1), work);
                 ExploreCommand explore =
-                        explore(entry.getValue(), bug.substring(bug.indexOf('/') + 1), work);
+                        parseExplore(program.workload(), "--system", description.toString());
                 List<Integer> tries = new ArrayList<>();
                 List<Long> syscalls = new ArrayList<>();
                 List<String> seconds = new ArrayList<>();
@@ -170,12 +172,12 @@ final class ExploreBench extends OrdealCommand {
         return counts;
     }
 
-    private static ExploreCommand explore(BenchmarkProgram program, String bug, Path work)
-            throws IOException {
+    /// Parses the arguments of `ordeal explore`, without running that command.
+    static ExploreCommand parseExplore(String... arguments) {
         ExploreCommand explore = new ExploreCommand();
         new CommandLine(explore)
                 .registerConverter(Duration.class, new Durations())
-                .parseArgs(program.workload(), "--system", program.describe(bug, work).toString());
+                .parseArgs(arguments);
         return explore;
     }
 }

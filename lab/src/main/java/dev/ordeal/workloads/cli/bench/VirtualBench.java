@@ -2,7 +2,6 @@ package dev.ordeal.workloads.cli.bench;
 
 import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.results.record.Folders;
-import dev.ordeal.workloads.cli.run.ExploreCommand;
 import dev.ordeal.workloads.cli.run.RunCommand;
 import dev.ordeal.workloads.cli.terminal.Durations;
 import dev.ordeal.workloads.cli.terminal.Table;
@@ -91,11 +90,7 @@ final class VirtualBench implements Callable<Integer> {
 
     private Table measureTries() {
         WrongArgument.when(tries < 1, "--tries must be at least 1");
-        ExploreCommand explore = new ExploreCommand();
-        new CommandLine(explore)
-                .registerConverter(Duration.class, new Durations())
-                .parseArgs(unmatched.toArray(String[]::new));
-        Space space = explore.space(searchSeed);
+        Space space = ExploreBench.parseExplore(unmatched.toArray(String[]::new)).space(searchSeed);
         LinuxCluster.requireMachine();
         List<Cost> costs = TryCosts.measure(space, tries);
         Table table =
