@@ -11,18 +11,21 @@ import dev.ordeal.workloads.search.strategy.Window;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// What a survey of a replicated system has measured, beside what every try does.
 ///
 /// @param strikeNanos the times of the load at which its faults began
 /// @param leaderChanges how often the system has named another leader or term, or none, since the load began
 /// @param electionNanos the time from its first fault until the system named another leader; 0 if it never did
+/// @param servedAtEnd whether an operation from the last second of the load succeeded
 /// @param threads the calls of the nodes after their starts
 /// @param virtualSeconds the time in which those calls were made
 public record SurveyFacts(
         List<Long> strikeNanos,
         long leaderChanges,
         long electionNanos,
+        boolean servedAtEnd,
         ThreadProfile.Calls threads,
         long virtualSeconds)
         implements Serializable {
@@ -43,8 +46,16 @@ public record SurveyFacts(
                                 .filter(seen -> seen.timeNanos() > loadNanos)
                                 .count(),
                         measureElection(history),
+                        hasServedInSecondBefore(loadNanos + plan.spec().time().toNanos(), history),
                         outcome.trace().threads().calls(),
                         Math.max(1, history.endNanos() / Window.SECOND)));
+    }
+
+    private static boolean hasServedInSecondBefore(long endNanos, History history) {
+        return IntStream.range(0, history.size())
+                .filter(i -> history.outcome(i) == dev.ordeal.checker.history.Outcome.OK)
+                .mapToLong(history::invokedNanos)
+                .anyMatch(nanos -> nanos >= endNanos - Window.SECOND && nanos < endNanos);
     }
 
     private static long measureElection(History history) {

@@ -32,11 +32,14 @@ import java.util.regex.Pattern;
 /// events that earlier transfers have shown.
 final class CatchUpPlanner {
 
-    /// One of this many tries is such a try. It costs about twice as much as the others.
-    private static final int INTERVAL = 6;
+    /// One of this many tries is such a try. It costs about three times as much as the others.
+    private static final int INTERVAL = 8;
+
+    /// With this index for the first, none is the [trial of a size][StateSizes].
+    private static final int FIRST_TRY = 6;
 
     /// After this many such tries without a transfer, the search has them a quarter as often.
-    private static final int PATIENT_TRIES = 8;
+    private static final int PATIENT_TRIES = 6;
 
     /// The highest rate of operations, per time of an election.
     private static final int MAX_WRITES_PER_ELECTION_TIME = 150;
@@ -112,11 +115,15 @@ final class CatchUpPlanner {
         }
     }
 
-    boolean plans(int index, Space space) {
-        boolean isHopeless =
-                strongest == TransferEvidence.NONE && learnedTries > PATIENT_TRIES * INTERVAL;
-        int interval = isHopeless ? 4 * INTERVAL : INTERVAL;
-        return index % interval == interval - 1 && isPossibleIn(space);
+    /// @param isStartExpensive if so, a search makes few tries, and has half as many of these until it has seen a transfer
+    boolean plans(int index, Space space, boolean isStartExpensive) {
+        int interval = INTERVAL;
+        if (strongest == TransferEvidence.NONE && learnedTries > PATIENT_TRIES * INTERVAL) {
+            interval *= 4;
+        } else if (strongest == TransferEvidence.NONE && isStartExpensive) {
+            interval *= 2;
+        }
+        return index % interval == FIRST_TRY && isPossibleIn(space);
     }
 
     /// Whether a search has replicas, and may choose the length of its tries and take nodes away.

@@ -99,7 +99,7 @@ record CorpusFile(
         }
     }
 
-    /// Empty if there is no such file, or [#load] cannot use it either.
+    /// Empty if there is no such file, or it is damaged, or a newer Ordeal wrote it.
     static Optional<CorpusFile> find(Path file) {
         try {
             return Optional.of(read(file)).filter(stored -> stored.formatVersion <= VERSION);
@@ -139,17 +139,19 @@ record CorpusFile(
     }
 
     /// Adds the stored plans to a corpus, and returns a note for the user. A search is sound without them, so this never fails.
-    static String load(Path file, Corpus corpus, Space space) {
+    String addPlansTo(Corpus corpus, Space space) {
+        if (!description.equals(ProgramFingerprints.ofDescription(space.base()))) {
+            return "the corpus of the last search is not used, because the description has changed";
+        }
+        long added = plans.stream().filter(plan -> add(plan, corpus, space)).count();
+        return "starting from the corpus of the last search: " + Plural.plain(added, "plan");
+    }
+
+    /// Says why [#find] has refused a file that exists.
+    static String explainRefusal(Path file) {
         try {
-            CorpusFile stored = read(file);
-            if (stored.formatVersion > VERSION) {
-                return "the corpus of the last search is not used, because a newer Ordeal wrote it";
-            }
-            if (!stored.description.equals(ProgramFingerprints.ofDescription(space.base()))) {
-                return "the corpus of the last search is not used, because the description has changed";
-            }
-            long added = stored.plans.stream().filter(plan -> add(plan, corpus, space)).count();
-            return "starting from the corpus of the last search: " + Plural.plain(added, "plan");
+            return "the corpus of the last search is not used, because a newer Ordeal wrote it, in version "
+                    + read(file).formatVersion;
         } catch (IOException e) {
             return "the corpus of the last search cannot be read: "
                     + Failure.oneLine(String.valueOf(e.getMessage()));

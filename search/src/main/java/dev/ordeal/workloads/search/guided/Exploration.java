@@ -15,7 +15,6 @@ import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.experiment.Account;
 import dev.ordeal.workloads.search.experiment.Sighting;
 import dev.ordeal.workloads.search.serial.SerialSearch;
-import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.triage.BugId;
 import dev.ordeal.workloads.triage.Confirmed;
 import dev.ordeal.workloads.triage.KnownBugs;
@@ -103,10 +102,9 @@ public final class Exploration {
         this.results = results;
         knownAtStart = known.ids();
         this.listener = listener;
+        Optional<CorpusFile> corpus = CorpusFile.find(journal.initialCorpus());
         List<Surveys.Finished> keptSurveys =
-                CorpusFile.find(journal.initialCorpus())
-                        .map(stored -> stored.listKeptSurveys(space.base()))
-                        .orElse(List.of());
+                corpus.map(stored -> stored.listKeptSurveys(space.base())).orElse(List.of());
         if (!keptSurveys.isEmpty()) {
             listener.note(
                     "the programs are unchanged, so the surveys of the last search still hold");
@@ -114,7 +112,9 @@ public final class Exploration {
         plans = new GuidedPlans(this.space, keptSurveys);
         page = SearchPageWriter.resuming(journal.directory(), results);
         if (Files.exists(journal.initialCorpus())) {
-            listener.note(CorpusFile.load(journal.initialCorpus(), plans.planner.corpus, space));
+            listener.note(
+                    corpus.map(stored -> stored.addPlansTo(plans.planner.corpus, space))
+                            .orElseGet(() -> CorpusFile.explainRefusal(journal.initialCorpus())));
         }
         triage = new SearchTriage(plans.planner, results, known, listener, page, interrupt);
         journal.replay(this::replay);
@@ -283,22 +283,17 @@ public final class Exploration {
 
     /// Takes the result of the next try. If that is the [trial of a size][StateSizes] and went wrong, it is no violation.
     private TryResult excuseIfTrial(TryResult result) {
-        Optional<StateSizes.Trial> trial = plans.planner.sizes.findTrial(nextIndex);
-        if (trial.isEmpty()
-                || result.observation().result() == ExitCode.VALID
-                || result.cut() == Outcome.Cause.CANCELLED) {
+        if (!plans.rulesOutStateSize(nextIndex, result)) {
             return result;
         }
+        StateSizes.Trial trial = plans.planner.sizes.findTrial(nextIndex).orElseThrow();
         journal.keepPlan(nextIndex, plans.plan(nextIndex));
-        if (plans.isFirstRefusalLike(trial.get())) {
+        if (plans.isFirstRefusalLike(trial)) {
             listener.note(
                     "no try will have %s, because try %s failed with them: %s"
-                            .formatted(
-                                    trial.get().words(),
-                                    nextIndex,
-                                    result.observation().sentence()));
+                            .formatted(trial.words(), nextIndex, result.observation().sentence()));
         }
-        return result.rulingOutItsSize();
+        return result.rulingOutItsStateSize();
     }
 
     private void triageAndRecord(TryResult result) throws InterruptedException {
@@ -391,10 +386,7 @@ public final class Exploration {
     private void count(TryResult result, Observation observed, SearchTriage.OfTry triaged) {
         int index = nextIndex++;
         Observation seen = plans.inViewOfSurvey(index, observed);
-        boolean rulesOutSize = plans.isOptionalSurvey(index) && result.didNotStart();
-        if (seen.result() == ExitCode.FAILED
-                && (index == 0 || plans.endsSearchIfItFails(index))
-                && !rulesOutSize) {
+        if (plans.cannotGoOnAfter(index, result)) {
             failWithLogs(index, seen);
         }
         if (index == 0) {
@@ -406,7 +398,7 @@ public final class Exploration {
             }
         }
         noteEpisodes(index, seen);
-        if (rulesOutSize) {
+        if (plans.rulesOutNodeCount(index, result)) {
             listener.note(
                     "no try will have --nodes %s: %s"
                             .formatted(plans.plan(index).spec().nodes(), seen.sentence()));

@@ -34,16 +34,10 @@ public final class FirstViolation {
                         plans,
                         TryResult::of,
                         result -> {
-                            Observation seen =
-                                    plans.inViewOfSurvey(plans.tries(), result.observation());
-                            if (plans.endsSearchIfItFails(plans.tries())
-                                    && seen.result() == ExitCode.FAILED) {
-                                throw new ClusterException(seen.sentence());
-                            }
-                            plans.learn(plans.delta(plans.excuseUnsupportedNodeCount(seen)));
+                            ExitCode counted = plans.learnWithoutTriage(result);
                             syscalls.addAndGet(result.syscalls().total());
                             isFound.set(
-                                    seen.result() == ExitCode.VIOLATED
+                                    counted == ExitCode.VIOLATED
                                             || plans.serial()
                                                     .filter(serial ->
                                                             confirms(serial, plans, syscalls))

@@ -3,7 +3,9 @@ package dev.ordeal.workloads.search.guided;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.checker.reach.Premise;
 import dev.ordeal.checker.serial.Anomaly;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunRules;
@@ -30,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Numbers the tries, and learns from them by generations. A try depends only on the seed and on earlier generations, so the tries are the
 /// same however many are carried out at once.
@@ -54,6 +57,9 @@ final class GuidedPlans implements PlanSource {
 
     /// Whether some valid try is from a release that did not measure that.
     private boolean hasUncountedTries;
+
+    /// The kinds of operation in the first survey; null until they are needed.
+    private @Nullable Set<String> kindsOfSurvey;
 
     private boolean haveAllKindsSucceeded;
     private int tries;
@@ -120,21 +126,40 @@ final class GuidedPlans implements PlanSource {
                 .isPresent();
     }
 
-    /// Whether the search cannot go on if this try fails to run, because no try has shown yet that the system runs at all.
-    boolean endsSearchIfItFails(int index) {
-        return (index == 0 || isFailoverSurvey(index)) && !isOptionalSurvey(index);
+    /// Whether a try is the [trial of a size][StateSizes] and went wrong. That only rules the size out, and is no violation.
+    boolean rulesOutStateSize(int index, TryResult result) {
+        return planner.sizes.findTrial(index).isPresent()
+                && result.observation().result() != ExitCode.VALID
+                && result.cut() != Outcome.Cause.CANCELLED;
     }
 
-    /// Whether a try only asks if the system runs with another number of nodes, which nobody has claimed.
-    boolean isOptionalSurvey(int index) {
-        return planner.surveys.isOptional(index);
+    /// Whether a try has asked if the system runs with a number of nodes that nobody has claimed, and the system did not start.
+    boolean rulesOutNodeCount(int index, TryResult result) {
+        return planner.surveys.isOptional(index) && result.didNotStart();
     }
 
-    /// Takes what the next try has shown. If that is an optional survey and has failed to run, it only rules out its number of nodes.
-    Observation excuseUnsupportedNodeCount(Observation seen) {
-        return isOptionalSurvey(tries) && seen.result() == ExitCode.FAILED
-                ? seen.excused(HarmlessCause.UNSUPPORTED_SIZE)
-                : seen;
+    /// Whether the search cannot go on, because this try has failed and no other has shown that the system runs at all.
+    boolean cannotGoOnAfter(int index, TryResult result) {
+        return result.observation().result() == ExitCode.FAILED
+                && (index == 0 || isFailoverSurvey(index))
+                && !rulesOutNodeCount(index, result);
+    }
+
+    /// Learns from the next try as an [Exploration] does, but without a triage. Returns what the try counts as.
+    ///
+    /// @throws ClusterException if the system does not run at all
+    ExitCode learnWithoutTriage(TryResult result) {
+        if (cannotGoOnAfter(tries, result)) {
+            throw new ClusterException(result.observation().sentence());
+        }
+        Observation seen = inViewOfSurvey(tries, result.observation());
+        if (rulesOutStateSize(tries, result)) {
+            seen = result.rulingOutItsStateSize().observation();
+        } else if (rulesOutNodeCount(tries, result)) {
+            seen = seen.excused(HarmlessCause.UNSUPPORTED_SIZE);
+        }
+        learn(delta(seen));
+        return seen.result();
     }
 
     /// Whether no trial of the same sort, of values or of keys, has failed so far.
@@ -155,14 +180,20 @@ final class GuidedPlans implements PlanSource {
     Observation inViewOfSurvey(int index, Observation seen) {
         return seen.has(HarmlessCause.KIND_NEVER_SUCCEEDED)
                         && haveAllKindsSucceeded
-                        && kindsOfOperations(planFirstSurvey())
-                                .containsAll(kindsOfOperations(plan(index)))
+                        && findKindsOfSurvey().containsAll(kindsOfOperations(plan(index)))
                 ? seen.asValid()
                 : seen;
     }
 
     private boolean hasAllKindsOfSurvey(int index) {
-        return kindsOfOperations(plan(index)).containsAll(kindsOfOperations(planFirstSurvey()));
+        return kindsOfOperations(plan(index)).containsAll(findKindsOfSurvey());
+    }
+
+    private Set<String> findKindsOfSurvey() {
+        if (kindsOfSurvey == null) {
+            kindsOfSurvey = kindsOfOperations(planFirstSurvey());
+        }
+        return kindsOfSurvey;
     }
 
     /// The plan of the first survey, also if an earlier search has made it.
@@ -370,11 +401,11 @@ final class GuidedPlans implements PlanSource {
     private void teachPlanner(int index, CoverageDelta delta, List<Corpus.Entry> entries) {
         planner.surveys
                 .find(index)
-                .ifPresent(survey ->
-                        planner.learnSurvey(new Surveys.Finished(survey, delta.observation())));
-        Optional.ofNullable(delta.observation().measurements())
-                .map(Measurements::startCost)
-                .ifPresent(planner.rounds::learn);
+                .ifPresentOrElse(
+                        survey ->
+                                planner.learnSurvey(
+                                        new Surveys.Finished(survey, delta.observation())),
+                        () -> planner.learnCost(delta.observation()));
         if (delta.observation().result() == ExitCode.VALID) {
             planner.sizes.learnValid(index);
         }

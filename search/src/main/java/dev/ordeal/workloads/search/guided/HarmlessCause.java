@@ -4,8 +4,11 @@ import java.util.Arrays;
 
 /// Why a try got no verdict although it hides no violation.
 enum HarmlessCause {
-    /// A calibration try has a number of nodes with which the system does not start, or values or keys that it does not take.
+    /// A survey has a number of nodes with which the system does not start.
     UNSUPPORTED_SIZE(""),
+
+    /// A trial has values or keys that the system does not take.
+    REFUSED_STATE("it tried longer values or more keys than the system takes"),
 
     /// The faults let too few operations through.
     TOO_HARSH("too few operations succeeded"),

@@ -8,7 +8,6 @@ import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.application.SurveyFacts;
 import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.strategy.Window;
-import dev.ordeal.workloads.session.ExitCode;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -51,12 +50,13 @@ final class IdleSlack {
         return state == State.UNTESTED;
     }
 
+    /// The survey need not be valid: its judge may take the planned silence of the clients for a system that hangs.
     void learnQuietTime(Observation seen) {
-        boolean hasKeptLeader =
-                seen.surveyFacts().filter(facts -> facts.leaderChanges() == 0).isPresent();
-        boolean hasServed =
-                seen.result() == ExitCode.VALID || seen.has(HarmlessCause.KIND_NEVER_SUCCEEDED);
-        state = hasKeptLeader && hasServed ? State.ALLOWED : State.HARMFUL;
+        boolean hasStayedHealthy =
+                seen.surveyFacts()
+                        .filter(facts -> facts.leaderChanges() == 0 && facts.servedAtEnd())
+                        .isPresent();
+        state = hasStayedHealthy && seen.hidesNoViolation() ? State.ALLOWED : State.HARMFUL;
     }
 
     boolean isAllowed() {
@@ -78,7 +78,7 @@ final class IdleSlack {
     Candidate addDrawn(Candidate plan, long electionNanos, Rng rng) {
         long longest = longestNanos(electionNanos);
         return isAllowed()
-                ? withSlack(plan, rng.between(longest / 2, longest), Period.WHOLE_RUN)
+                ? withSlack(plan, rng.between(3 * longest / 4, longest), Period.WHOLE_RUN)
                 : plan;
     }
 

@@ -146,7 +146,7 @@ record Observation(
                 measurements);
     }
 
-    /// Whether this is a calibration try whose number of nodes the system does not start with.
+    /// Whether this is a survey whose number of nodes the system does not start with.
     boolean rulesOutItsSize() {
         return result == ExitCode.UNDECIDED && has(HarmlessCause.UNSUPPORTED_SIZE);
     }

@@ -11,6 +11,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.Tolerance;
 import dev.ordeal.workloads.search.application.Measurements;
+import dev.ordeal.workloads.search.application.StartCost;
 import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.coverage.Corpus;
 import dev.ordeal.workloads.search.coverage.Feature;
@@ -124,7 +125,7 @@ final class Planner {
         return application == null
                 && !isSurvey(index)
                 && sizes.findTrial(index).isEmpty()
-                && catchUp.plans(index, space);
+                && catchUp.plans(index, space, rounds.isStartExpensive());
     }
 
     /// Assigns the surveys among the next tries, and returns where their generation ends: at `end`, or after a survey.
@@ -139,7 +140,7 @@ final class Planner {
                 : surveys.assignNodeCount(
                         first,
                         end,
-                        index -> sizes.findTrial(index).isEmpty() && !catchUp.plans(index, space));
+                        index -> sizes.findTrial(index).isEmpty() && !makesNodeCatchUp(index));
     }
 
     boolean isSurvey(int index) {
@@ -159,6 +160,15 @@ final class Planner {
         return surveys.hadFailover() ? surveys.electionNanos() : 0;
     }
 
+    /// Takes the cost of a try that is no survey.
+    void learnCost(Observation seen) {
+        findStartCost(seen).ifPresent(rounds::learn);
+    }
+
+    private static Optional<StartCost> findStartCost(Observation seen) {
+        return Optional.ofNullable(seen.measurements()).map(Measurements::startCost);
+    }
+
     /// Takes a survey of this search, or one that it has taken over from an earlier search.
     void learnSurvey(Surveys.Finished done) {
         surveys.learn(done);
@@ -167,9 +177,7 @@ final class Planner {
                         || (done.survey().topic() == Surveys.Topic.IDLE_SLACK
                                 && surveys.slack.isAllowed());
         if (isTypical) {
-            Optional.ofNullable(done.seen().measurements())
-                    .map(Measurements::startCost)
-                    .ifPresent(rounds::learnSurvey);
+            findStartCost(done.seen()).ifPresent(rounds::learnSurvey);
         }
     }
 
@@ -288,13 +296,19 @@ final class Planner {
 
     private Candidate fresh(int nodes, Rng rng) {
         long unit = drawnUnit(rng);
-        OptionalInt keys = sizes.drawKeys(Weights.MANY_KEYS_PERCENT, rng);
+        // A torn write damages one key on one node. With few keys, a later write would hide that.
+        boolean tearsWrites = rng.percent(Weights.TORN_WRITES_PERCENT);
+        OptionalInt keys = sizes.drawKeys(tearsWrites ? 100 : Weights.MANY_KEYS_PERCENT, rng);
         Candidate drawn = swarm.drawn(nodes, unit, keys, rng);
         Candidate load =
                 new Candidate(
                         sizes.withDrawnValueSize(drawn.whole(), Weights.LONG_VALUES_PERCENT, rng),
                         drawn.endNanos());
-        return withStrikes(load, window(load, 0, load.endNanos(), unit, rng));
+        Window window = window(load, 0, load.endNanos(), unit, rng);
+        List<Strike> crashes = tearsWrites ? CrashPoints.inOperations(window) : List.of();
+        return crashes.isEmpty()
+                ? withStrikes(load, window)
+                : load.continued(0, crashes, load.endNanos());
     }
 
     private long drawnUnit(Rng rng) {

@@ -5,7 +5,6 @@ import dev.ordeal.virtual.world.ThreadProfile;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Try;
-import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.ProcessorTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,11 +45,7 @@ public final class TryCosts {
             boolean isSurvey = plans.planner.isSurvey(index);
             Scenario plan = plans.plan(index);
             Try done = Try.of(plan, Executor.of(plan));
-            Observation seen = plans.inViewOfSurvey(index, Observation.of(done));
-            if (plans.endsSearchIfItFails(index) && seen.result() == ExitCode.FAILED) {
-                throw new ClusterException(seen.sentence());
-            }
-            plans.learn(plans.delta(plans.excuseUnsupportedNodeCount(seen)));
+            plans.learnWithoutTriage(TryResult.of(plan, done));
             costs.add(
                     divide(
                             isSurvey,

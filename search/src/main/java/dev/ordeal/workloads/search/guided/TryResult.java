@@ -44,7 +44,10 @@ record TryResult(
         SyscallCounter.Counts syscalls)
         implements Serializable {
     static TryResult of(Scenario plan, Executor executor) {
-        Try done = Try.of(plan, executor);
+        return of(plan, Try.of(plan, executor));
+    }
+
+    static TryResult of(Scenario plan, Try done) {
         Outcome outcome = done.outcome();
         Observation seen = Observation.of(done);
         List<BugId> bugs = BugId.allIn(plan, outcome.judgement());
@@ -113,9 +116,9 @@ record TryResult(
     }
 
     /// The same try, in which whatever went wrong only rules out the size that it has tried.
-    TryResult rulingOutItsSize() {
+    TryResult rulingOutItsStateSize() {
         return new TryResult(
-                observation.excused(HarmlessCause.UNSUPPORTED_SIZE).with(Map.of()),
+                observation.excused(HarmlessCause.REFUSED_STATE).with(Map.of()),
                 List.of(),
                 Map.of(),
                 Map.of(),

@@ -15,18 +15,23 @@ import java.util.Optional;
 public record CrashPoints() implements FaultStrategy {
     @Override
     public int weight(Window window) {
-        return window.spec().testsApplication()
-                ? Weights.CRASH_POINTS_OF_APPLICATION
-                : Weights.CRASH_POINTS;
+        return Weights.CRASH_POINTS;
     }
 
     @Override
     public List<Strike> strikes(Window window) {
+        return draw(window, window.rng().percent(Weights.CRASH_ONLY_IN_OPERATIONS_PERCENT));
+    }
+
+    /// The same only in the disk calls of ordinary operations, because such a write can tear in many ways.
+    public static List<Strike> inOperations(Window window) {
+        return draw(window, /* isOrdinary= */ true);
+    }
+
+    private static List<Strike> draw(Window window, boolean isOrdinary) {
         Rng rng = window.rng();
         List<Fault> crashes = window.faultsOfOne(Weights.CRASHES);
         List<Strike> strikes = new ArrayList<>();
-        // An ordinary write can tear in many ways, so some tries have nothing else.
-        boolean isOrdinary = rng.percent(Weights.CRASH_ONLY_IN_OPERATIONS_PERCENT);
         EventCatalog events = window.events();
         for (long count = rng.logBetween(8, 32); count > 0 && !crashes.isEmpty(); count--) {
             Optional<String> event =

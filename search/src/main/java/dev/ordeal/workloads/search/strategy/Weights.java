@@ -18,6 +18,7 @@ public final class Weights {
 
     public static final int LONG_VALUES_PERCENT = 15;
     public static final int MANY_KEYS_PERCENT = 8;
+    public static final int TORN_WRITES_PERCENT = 15;
 
     /// How often each number of nodes is drawn. Three show most of what five do, and cost less.
     public static final List<Integer> NODE_COUNTS =
@@ -25,16 +26,17 @@ public final class Weights {
 
     // RoundPlanner
     public static final int ROUNDS_WITH_RESTARTS_PERCENT = 85;
-    public static final int QUICK_ROUNDS_PERCENT = 60;
-    public static final int ROUND_MIN_CRASH_PERCENT = 12;
+    public static final int QUICK_ROUNDS_PERCENT = 75;
+    public static final int ROUND_MIN_CRASH_PERCENT = 18;
     public static final int ROUND_MAX_CRASH_PERCENT = 30;
 
     // QuickSuccession
-    public static final int QUICK_SUCCESSION = 20;
+    public static final int QUICK_SUCCESSION = 28;
     public static final List<String> QUICK_CRASHES = List.of("kill", "power");
     public static final List<String> QUICK_ISOLATIONS = List.of("partition", "partition", "pause");
     public static final int QUICK_LONG_STRIKE_PERCENT = 35;
     public static final int QUICK_CRASH_PERCENT = 40;
+    public static final int QUICK_CRASH_AT_DISK_CALL_PERCENT = 60;
 
     // Swarm
     public static final int SLOW_LINKS_PERCENT = 60;
@@ -99,11 +101,10 @@ public final class Weights {
     public static final int SWIZZLE_OUTLASTS_ELECTION_PERCENT = 90;
 
     // AtEvents
-    public static final int AT_EVENTS = 3;
+    public static final int AT_EVENTS = 5;
 
     // CrashPoints
-    public static final int CRASH_POINTS = 10;
-    public static final int CRASH_POINTS_OF_APPLICATION = 6;
+    public static final int CRASH_POINTS = 6;
     public static final int CRASH_ONLY_IN_OPERATIONS_PERCENT = 30;
     public static final int CRASH_AT_DISK_EVENT_PERCENT = 75;
     public static final int RARE_WORK_ON_DISK_PERCENT = 50;
@@ -112,7 +113,7 @@ public final class Weights {
 
     // Blackouts
     public static final int BLACKOUTS_OF_SINGLE_NODE = 14;
-    public static final int BLACKOUTS = 4;
+    public static final int BLACKOUTS = 6;
 
     // BareQuorums
     public static final int BARE_QUORUMS = 12;
@@ -172,7 +173,7 @@ public final class Weights {
     public static final int OUTSIDE_FAILURES = 12;
 
     // StarvedThreads
-    public static final int STARVED_THREADS = 1;
+    public static final int STARVED_THREADS = 2;
     public static final int STARVE_AT_DISK_EVENT_PERCENT = 70;
 
     // LateDeliveries

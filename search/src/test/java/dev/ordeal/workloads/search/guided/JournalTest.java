@@ -139,11 +139,12 @@ final class JournalTest {
                 file, corpus, EarlierSearches.NONE, ProgramFingerprints.NONE, List.of(), space());
 
         Corpus next = new Corpus();
-        assertThat(CorpusFile.load(file, next, space())).endsWith("1 plan");
+        assertThat(CorpusFile.find(file).orElseThrow().addPlansTo(next, space()))
+                .endsWith("1 plan");
         assertThat(next.rarestPlans(9)).isEqualTo(corpus.rarestPlans(9));
 
         Specs.describeStore(directory, "tolerates: {kill: false}");
-        assertThat(CorpusFile.load(file, new Corpus(), space()))
+        assertThat(CorpusFile.find(file).orElseThrow().addPlansTo(new Corpus(), space()))
                 .endsWith("the description has changed");
     }
 }

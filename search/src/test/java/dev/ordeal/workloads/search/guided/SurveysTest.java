@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.cluster.Timing.IdleSlack.Period;
+import dev.ordeal.results.site.SearchPage;
+import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.virtual.world.ThreadProfile;
+import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -29,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +52,7 @@ final class SurveysTest {
 
     /// A valid try with a failover of one second.
     private static Observation observe(ThreadProfile.Calls calls, int leaderChanges) {
-        SurveyFacts facts = new SurveyFacts(List.of(2 * SECOND), leaderChanges, 0, calls, 10);
+        SurveyFacts facts = new SurveyFacts(List.of(2 * SECOND), leaderChanges, 0, true, calls, 10);
         Measurements measured =
                 new Measurements(
                         1, 1, 1, List.of(), List.of(), List.of(), null, null, null, null, null,
@@ -61,6 +65,21 @@ final class SurveysTest {
                 SECOND,
                 Map.of(Feature.Kind.EVENT.of("fsync wal"), 5L),
                 measured);
+    }
+
+    private static TryResult failBy(Outcome.@Nullable Cause cause) {
+        return new TryResult(
+                new Observation(ExitCode.FAILED, "failed", "it failed", 1, 0, Map.of(), null),
+                List.of(),
+                Map.of(),
+                Map.of(),
+                List.of(),
+                Map.of(),
+                cause,
+                List.of(),
+                List.of(),
+                SearchPage.Tested.NONE,
+                SyscallCounter.Counts.NONE);
     }
 
     private static List<Scenario> run(
@@ -110,11 +129,44 @@ final class SurveysTest {
                                         ? valid
                                         : valid.excused(HarmlessCause.UNSUPPORTED_SIZE));
 
-        assertThat(search.endsSearchIfItFails(0)).isFalse();
-        assertThat(search.endsSearchIfItFails(1)).isTrue();
+        assertThat(search.cannotGoOnAfter(0, failBy(Outcome.Cause.NOT_STARTED))).isFalse();
+        assertThat(search.cannotGoOnAfter(0, failBy(null))).isTrue();
+        assertThat(search.cannotGoOnAfter(1, failBy(Outcome.Cause.NOT_STARTED))).isTrue();
         assertThat(plans.get(1).endsFaultsAtFailover()).isTrue();
         assertThat(plans.stream().map(plan -> plan.spec().nodes()).filter(nodes -> nodes != 5))
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aFailedTrialOfASizeIsNeitherAFindingNorADoubt() {
+        GuidedPlans search = new GuidedPlans(space(3));
+        while (search.planner.sizes.findTrial(search.tries()).isEmpty()) {
+            run(search, 1, plan -> observe(FEW_CALLS, 0));
+        }
+        Observation excused = failBy(null).rulingOutItsStateSize().observation();
+        SearchCounts counts = new SearchCounts();
+        counts.add(
+                new Journal.Line(search.delta(excused), List.of(), null, null, List.of()),
+                Path.of("plan.json"));
+
+        assertThat(search.learnWithoutTriage(failBy(null))).isEqualTo(ExitCode.UNDECIDED);
+        assertThat(
+                        counts.summary(
+                                        Reach.of(space(3), search),
+                                        search.bounds(space(3)),
+                                        Set.of(),
+                                        false)
+                                .whyIncomplete())
+                .isEmpty();
+    }
+
+    @Test
+    void aQuietSurveyThatOnlyLacksAnswersInItsSilenceAllowsSlack() {
+        GuidedPlans search = new GuidedPlans(space(3));
+        run(search, 1, plan -> observe(POLLING, 0));
+        run(search, 1, plan -> observe(POLLING, 0).excused(HarmlessCause.TOO_HARSH));
+
+        assertThat(search.planner.surveys.slack.isAllowed()).isTrue();
     }
 
     @Test
