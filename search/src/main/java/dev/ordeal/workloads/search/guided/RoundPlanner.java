@@ -1,10 +1,12 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Chore;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.Arrival;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.application.StartCost;
 import dev.ordeal.workloads.search.coverage.Candidate;
@@ -23,24 +25,27 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Draws tries with several rounds of faults, for replicated systems whose start is expensive. Five of six tries have rounds, and a few of
-/// those restart no node. The other tries stay short, because they vary the settings, and test first starts and empty logs.
+/// Draws tries with several rounds of faults, for replicated systems whose start is expensive. Most tries have rounds, and a few of those
+/// restart no node. Every sixth stays short, because short tries vary the settings, and test first starts and empty logs.
 final class RoundPlanner {
     /// So many tries with drawn faults come first, and are brief.
     private static final int FIRST_TRY = 2;
 
     private static final int TRIES_PER_SHORT_ONE = 6;
 
-    private static final int MAX_ROUNDS = 10;
+    private static final int MAX_ROUNDS = 15;
 
     /// The load of a try may cost as much as this many first starts. A longer try would save little, and take too long to shrink.
     private static final int STARTS_PER_LOAD = 8;
 
-    /// The load of a try makes about this many calls at most, so that a violation can be repeated within a minute.
-    private static final long MAX_CALLS_OF_LOAD = 800_000;
+    /// The load of a try makes at most about this many calls before its last round, because every violation is repeated at least once.
+    private static final long MAX_CALLS_OF_LOAD = 300_000;
 
     /// Of planned restarts, of which many wait for an event that never comes.
     private static final int RESTARTS_PER_NODE = 10;
+
+    /// The most reads with which a round checks the keys of the round before.
+    private static final int MAX_READS_OF_EARLIER_KEYS = 12;
 
     private final Space space;
     private final Swarm swarm;
@@ -62,7 +67,7 @@ final class RoundPlanner {
     void learnSurvey(StartCost cost) {
         start = cost;
         callRates.clear();
-        callRates.add(cost.callsPerSecond());
+        learn(cost);
     }
 
     /// Takes a try of the generation that is over.
@@ -120,8 +125,15 @@ final class RoundPlanner {
         } while (rounds.size() < MAX_ROUNDS && fromNanos < maxLoadNanos);
         Candidate load = swarm.joined(rounds, recoveryNanos, rng);
         List<Arrival> arrivals = new ArrayList<>();
+        List<Arrival> own = List.of();
         for (Window window : windows) {
-            List<Arrival> own = arrivals(load, window.fromNanos(), window.toNanos());
+            arrivals.addAll(
+                    readBack(
+                            own,
+                            load.whole().spec(),
+                            window.fromNanos() - recoveryNanos / 2,
+                            window.fromNanos()));
+            own = arrivals(load, window.fromNanos(), window.toNanos());
             arrivals.addAll(
                     rng.percent(Weights.BURSTS_PERCENT)
                             ? Bursts.around(within(window, strikes), own, window)
@@ -130,6 +142,34 @@ final class RoundPlanner {
         arrivals.addAll(arrivals(load, load.endNanos(), Long.MAX_VALUE)); // For new tails.
         return new Candidate(load.whole().withArrivals(arrivals), load.endNanos())
                 .continued(0, strikes, load.endNanos());
+    }
+
+    /// Reads the keys that a round has changed last, in the pause after it. A lost write then shows in its own round, and not only in the
+    /// final reads, so its repetition and its shrinking can leave out all later rounds.
+    private static List<Arrival> readBack(
+            List<Arrival> round, RunSpec spec, long fromNanos, long toNanos) {
+        List<Operation> reads =
+                round.reversed().stream()
+                        .map(Arrival::operation)
+                        .filter(operation -> !operation.reads())
+                        .flatMap(change -> spec.workload().keys(change).stream())
+                        .distinct()
+                        .flatMap(key -> spec.workload().finalReads(key).stream())
+                        .filter(Operation::reads)
+                        .limit(MAX_READS_OF_EARLIER_KEYS)
+                        .toList();
+        // Neighbouring slots ask different nodes, of which perhaps only one serves.
+        int nodes = spec.nodes();
+        int count = Math.min(MAX_READS_OF_EARLIER_KEYS, nodes * reads.size());
+        List<Arrival> arrivals = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            int key = i % reads.size();
+            int slot = (key + i / reads.size()) % spec.clients();
+            arrivals.add(
+                    new Arrival(
+                            fromNanos + i * (toNanos - fromNanos) / count, slot, reads.get(key)));
+        }
+        return arrivals;
     }
 
     private static List<Strike> drawStrikes(Window window) {

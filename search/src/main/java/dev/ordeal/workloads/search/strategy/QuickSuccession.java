@@ -2,6 +2,7 @@ package dev.ordeal.workloads.search.strategy;
 
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.workloads.search.Rng;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,13 +42,29 @@ public record QuickSuccession(int crashPercent) implements FaultStrategy {
                     mayCauseElection
                             ? rng.logBetween(electionNanos / 2, 2 * electionNanos)
                             : rng.logBetween(10 * Window.MILLI, electionNanos / 2);
-            strikes.add(window.strike(atNanos, durationNanos, fault));
+            Strike strike = window.strike(atNanos, durationNanos, fault);
+            strikes.add(isCrash ? aimAtDiskCall(strike, window) : strike);
             atNanos +=
                     durationNanos
                             + rng.logBetween(
                                     electionNanos / 10, electionNanos / (mayCauseElection ? 1 : 3));
         }
         return strikes;
+    }
+
+    /// Often lets a crash wait for the next operation's work on a disk. It costs the same restart there, and can also tear a write.
+    private static Strike aimAtDiskCall(Strike crash, Window window) {
+        Rng rng = window.rng();
+        List<Fault> ofOneNode = window.faultsOfOne(Weights.CRASHES);
+        if (ofOneNode.isEmpty() || !rng.percent(Weights.QUICK_CRASH_AT_DISK_CALL_PERCENT)) {
+            return crash;
+        }
+        return window.events()
+                .ofOperationsOnDisk(rng)
+                .map(event ->
+                        window.strike(crash.atNanos(), crash.durationNanos(), rng.oneOf(ofOneNode))
+                                .triggeredBy(new Trigger(event, 1, EventRule.isAfter(event, rng))))
+                .orElse(crash);
     }
 
     /// Lists the variants of each of these kinds that the window has.

@@ -70,7 +70,7 @@ final class GuidedPlansTest {
         GuidedPlans oneByOne = search(Specs.ofRegisters("etcd", 5), Set.of());
         GuidedPlans allAtOnce = search(Specs.ofRegisters("etcd", 5), Set.of());
         Set<String> kinds = new HashSet<>();
-        while (oneByOne.tries() < 50) {
+        while (oneByOne.tries() < 100) {
             for (Scenario plan :
                     LongStream.range(allAtOnce.tries(), allAtOnce.size())
                             .mapToObj(allAtOnce::plan)
@@ -90,7 +90,7 @@ final class GuidedPlansTest {
                         "kill",
                         "pause",
                         "power",
-                        "fail",
+                        "starve",
                         "network",
                         "chore")
                 .doesNotContain("clock");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -83,41 +84,75 @@ final class RoundPlannerTest {
                 IntStream.range(1, plans.size())
                         .filter(index -> index % 6 != 1) // These may be kept plans with new tails.
                         .mapToObj(plans::get)
-                        .filter(plan -> plan.laterRounds().size() > 1)
+                        .filter(plan -> !plan.laterRounds().isEmpty())
                         .toList();
 
         assertThat(plans.subList(0, 3)).allMatch(plan -> plan.laterRounds().isEmpty());
+        assertThat(plans.get(5).laterRounds()).isNotEmpty();
+        assertThat(plans.get(7).laterRounds()).isEmpty();
         assertThat(withRounds)
                 .hasSizeBetween(25, 48)
                 .allMatch(plan -> restarts(plan) <= 30)
-                .anyMatch(plan -> restarts(plan) == 0)
                 .anyMatch(plan -> restarts(plan) > 10);
+        assertThat(withRounds)
+                .filteredOn(plan -> restarts(plan) == 0)
+                .hasSizeBetween(1, withRounds.size() / 4);
     }
 
     @Test
-    void eachRoundHasItsOwnKeysAndIsStoredInThePlan() {
-        Scenario plan = tries(5, EXPENSIVE, Space.Part.NODES).getLast();
-        Map<String, Set<Long>> roundsByKey = new HashMap<>();
-        plan.plan()
-                .arrivals()
-                .forEach(arrival ->
-                        roundsByKey
-                                .computeIfAbsent(
-                                        String.valueOf(arrival.operation().key()),
-                                        key -> new HashSet<>())
-                                .add(
-                                        plan.laterRounds().stream()
-                                                .filter(round ->
-                                                        round.atNanos() < arrival.atNanos())
-                                                .count()));
+    void upToFifteenRoundsFillTheTimeThatThePriceOfTheStartJustifies() {
+        StartCost busy = new StartCost(4_000, 8_000, List.of());
+        StartCost quiet = new StartCost(13_000, 100, List.of());
+        long justifiedNanos = 8 * busy.inCallsOfLoad() * SECOND / busy.callsPerSecond();
+        Scenario plan = tries(5, busy, Space.Part.NODES).getLast();
 
-        assertThat(roundsByKey.values())
-                .hasSizeGreaterThan(6)
-                .allMatch(rounds -> rounds.size() == 1);
+        assertThat(plan.laterRounds().getLast().atNanos()).isLessThan(justifiedNanos);
+        // No further round could begin in time, after the longest pause for a recovery.
+        assertThat(plan.spec().time().toNanos() + 4 * SECOND).isGreaterThan(justifiedNanos);
+        assertThat(tries(5, quiet, Space.Part.NODES).getLast().laterRounds()).hasSize(14);
+    }
+
+    /// The numbers of the rounds in which each key has such operations. The pause before a round belongs to that round.
+    private static Map<String, Set<Long>> groupRoundsByKey(Scenario plan, boolean ofReads) {
+        Map<String, Set<Long>> roundsByKey = new HashMap<>();
+        for (Arrival arrival : plan.plan().arrivals()) {
+            if (arrival.operation().reads() == ofReads) {
+                roundsByKey
+                        .computeIfAbsent(arrival.operation().requiredKey(), key -> new HashSet<>())
+                        .add(
+                                plan.laterRounds().stream()
+                                        .filter(round -> round.atNanos() < arrival.atNanos())
+                                        .count());
+            }
+        }
+        return roundsByKey;
+    }
+
+    @Test
+    void eachRoundChangesItsOwnKeysAndIsStoredInThePlan() {
+        Scenario plan = tries(5, EXPENSIVE, Space.Part.NODES).getLast();
+        Map<String, Set<Long>> roundsByKey = groupRoundsByKey(plan, false);
+
+        assertThat(roundsByKey.values()).allMatch(rounds -> rounds.size() == 1);
+        assertThat(Set.copyOf(roundsByKey.values())).hasSize(1 + plan.laterRounds().size());
         assertThat(plan.plan().finalReads())
                 .extracting(read -> read.key())
                 .containsAll(roundsByKey.keySet());
         assertThat(PlanJson.read(PlanJson.write(plan))).isEqualTo(plan);
+    }
+
+    @Test
+    void thePauseAfterARoundReadsItsKeys() {
+        Scenario plan = tries(5, EXPENSIVE, Space.Part.NODES).getLast();
+        Map<String, Set<Long>> changed = groupRoundsByKey(plan, false);
+        Map<String, Set<Long>> read = groupRoundsByKey(plan, true);
+
+        for (long round = 0; round < plan.laterRounds().size(); round++) {
+            long own = round;
+            assertThat(changed.keySet())
+                    .filteredOn(key -> Set.of(own).equals(changed.get(key)))
+                    .anyMatch(key -> read.getOrDefault(key, Set.of()).contains(own + 1));
+        }
     }
 
     @Test
