@@ -49,7 +49,7 @@
     <!-- One timestamp for every archive entry: the same sources give the same jars. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>21</maven.compiler.release>
-    <!-- A build that names one of these versions gets the code that "mvn install" has installed last. -->
+    <!-- Builds that depend on one of these versions get the code of the most recent "mvn install". -->
     <ordeal.formerVersions>0.1.0-SNAPSHOT 0.1.0 0.2.0 0.3.0 0.4.0 0.5.0</ordeal.formerVersions>
 
     <grpc.version>1.86.0</grpc.version>

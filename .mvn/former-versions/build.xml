@@ -41,7 +41,7 @@
     </copy>
   </target>
 
-  <!-- A copy, because Gradle does not follow a relocation that changes only the version. -->
+  <!-- Installs a copy of the jar under one former version, because Gradle does not follow a relocation that changes only the version. -->
   <target name="copy-library">
     <basename property="former.version" file="${basedir}"/>
     <copy file="${module.jar}" tofile="${project.artifactId}-${former.version}.jar" overwrite="true"/>

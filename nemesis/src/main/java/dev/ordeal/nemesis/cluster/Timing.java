@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param idleSlack null: all timers are exact
 /// @param endsFaultsAtFailover whether the strikes come one after the other, each is lifted soon after the other nodes have answered,
 ///     and the load ends after the last
-/// @param compilesInForeground whether a thread of a JVM waits for the compilation of its hot methods, which makes a start cheaper
+/// @param compilesInForeground whether the threads of a JVM block during JIT compilation, which makes its startup cheaper to simulate
 public record Timing(
         long latencyNanos,
         long syncNanos,

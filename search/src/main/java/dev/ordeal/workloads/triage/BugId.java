@@ -55,7 +55,7 @@ public record BugId(
         return violated.stream().flatMap(finding -> in(plan, finding)).findFirst();
     }
 
-    /// The bug that the sentence of the verdict describes. It differs from [#first] only if an internal check is violated.
+    /// The bug that the headline of the verdict names. It differs from [#first] only if an internal check is violated.
     public static Optional<BugId> ofHeadline(Scenario plan, Judgement judgement) {
         return judgement.violated().stream().flatMap(finding -> in(plan, finding)).findFirst();
     }

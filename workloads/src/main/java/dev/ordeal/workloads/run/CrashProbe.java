@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Makes a change right before all nodes end, and reads its key when they are back.
+/// Changes a key just before all nodes crash or stop, and reads it back after they have restarted.
 final class CrashProbe implements StrikeProbe {
     private final ProbeTurns.Turn turn;
     private final Cluster cluster;

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// The probed strikes that isolate a node. It chooses their victims, and learns from each one who leads and how long a failover takes.
+/// Chooses which node a strike isolates, and learns from the probe of each isolation who leads and how long a failover takes.
 final class Isolations {
     /// A strike is held a little longer than the bound, so that the record shows that it has outlasted it.
     private static final long MARGIN_NANOS = 100_000_000L;

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Lets the probes of strikes run one at a time. Each takes the prepared keys, reads its changes back after healing, and prepares the
+/// Runs the probes of strikes one at a time. Each takes the prepared keys, reads its changes back after healing, and prepares the
 /// keys for the next one.
 final class ProbeTurns {
     private final ProbeCalls calls;

@@ -21,7 +21,7 @@ final class UntilAnswered {
     /// After this many failures without a success, the system is unlikely to answer any of the operations soon.
     private static final int MAX_FAILURES_IN_A_ROW = 100;
 
-    /// From then on, one operation is repeated at every so many calls of [#advance].
+    /// While backing off, one operation is retried for this many calls of [#advance].
     private static final int ADVANCES_PER_RETRY = 5;
 
     private final Workload workload;
@@ -42,7 +42,7 @@ final class UntilAnswered {
         this.clients = clients;
     }
 
-    /// Makes it repeat only a few operations per second while all of them fail. Otherwise a system that answers every read with an
+    /// Limits the retries to a few per second while all operations fail. Otherwise a system that answers every read with an
     /// immediate error gets thousands of requests per second, for as long as the run waits. One success ends the back-off.
     UntilAnswered backingOff() {
         backsOff = true;

@@ -25,8 +25,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Sends equal batches of [KeyScripts] before, during and after a [Rollout], and records a [VersionBatch] for each. Most have fresh keys.
-/// In each state of the rollout, one more batch gets its last requests on objects that were created before the deployment.
+/// Compares two versions of an application. It sends equal batches of [KeyScripts] before, during and after a [Rollout], and records a
+/// [VersionBatch] for each. Most have fresh keys. In each state of the rollout, one more batch gets its last requests on objects
+/// that were created before the deployment.
 final class VersionProbes implements Rollout.Probes {
     /// Long enough for a job that runs every minute.
     private static final Duration SETTLE_IN_SIMULATION = Duration.ofSeconds(70);

@@ -24,7 +24,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
-/// Waits until a project reports that it is set up, finds the test commands in its containers, and tracks which of them have run.
+/// Handles the Antithesis test templates of a Compose project: waits until the project reports that it is set up, finds the test commands
+/// in its containers, and tracks which of them have run.
 final class ContainerTemplates implements TestTemplates {
     private static final Duration POLL = Duration.ofMillis(100);
 

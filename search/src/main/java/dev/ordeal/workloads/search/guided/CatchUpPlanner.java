@@ -32,13 +32,13 @@ import java.util.regex.Pattern;
 /// events that earlier transfers have shown.
 final class CatchUpPlanner {
 
-    /// One of this many tries is such a try. It costs about three times as much as the others.
+    /// One of this many tries makes a node catch up. It costs about three times as much as the others.
     private static final int INTERVAL = 8;
 
-    /// With this index for the first, none is the [trial of a size][StateSizes].
+    /// The index of the first catch-up try. It is chosen so that none of them falls on a try that [tests a size of data][StateSizes].
     private static final int FIRST_TRY = 6;
 
-    /// After this many such tries without a transfer, the search has them a quarter as often.
+    /// After this many catch-up tries without a transfer, the search has them a quarter as often.
     private static final int PATIENT_TRIES = 6;
 
     /// The highest rate of operations, per time of an election.
@@ -115,7 +115,7 @@ final class CatchUpPlanner {
         }
     }
 
-    /// @param isStartExpensive if so, a search makes few tries, and has half as many of these until it has seen a transfer
+    /// @param isStartExpensive if so, a search makes few tries, and has half as many catch-up tries until it has seen a transfer
     boolean plans(int index, Space space, boolean isStartExpensive) {
         int interval = INTERVAL;
         if (strongest == TransferEvidence.NONE && learnedTries > PATIENT_TRIES * INTERVAL) {

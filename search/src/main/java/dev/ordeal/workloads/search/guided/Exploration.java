@@ -283,7 +283,7 @@ public final class Exploration {
 
     /// Takes the result of the next try. If that is the [trial of a size][StateSizes] and went wrong, it is no violation.
     private TryResult excuseIfTrial(TryResult result) {
-        if (!plans.rulesOutStateSize(nextIndex, result)) {
+        if (!plans.rulesOutDataSize(nextIndex, result)) {
             return result;
         }
         StateSizes.Trial trial = plans.planner.sizes.findTrial(nextIndex).orElseThrow();
@@ -293,7 +293,7 @@ public final class Exploration {
                     "no try will have %s, because try %s failed with them: %s"
                             .formatted(trial.words(), nextIndex, result.observation().sentence()));
         }
-        return result.rulingOutItsStateSize();
+        return result.rulingOutItsDataSize();
     }
 
     private void triageAndRecord(TryResult result) throws InterruptedException {

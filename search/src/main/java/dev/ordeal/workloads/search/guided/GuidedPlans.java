@@ -126,14 +126,14 @@ final class GuidedPlans implements PlanSource {
                 .isPresent();
     }
 
-    /// Whether a try is the [trial of a size][StateSizes] and went wrong. That only rules the size out, and is no violation.
-    boolean rulesOutStateSize(int index, TryResult result) {
+    /// Whether a try [tested a new size of data][StateSizes] and failed. That only rules the size out, and is no violation.
+    boolean rulesOutDataSize(int index, TryResult result) {
         return planner.sizes.findTrial(index).isPresent()
                 && result.observation().result() != ExitCode.VALID
                 && result.cut() != Outcome.Cause.CANCELLED;
     }
 
-    /// Whether a try has asked if the system runs with a number of nodes that nobody has claimed, and the system did not start.
+    /// Whether a try tested a number of nodes that the user has not asked for, and the system did not start.
     boolean rulesOutNodeCount(int index, TryResult result) {
         return planner.surveys.isOptional(index) && result.didNotStart();
     }
@@ -145,7 +145,8 @@ final class GuidedPlans implements PlanSource {
                 && !rulesOutNodeCount(index, result);
     }
 
-    /// Learns from the next try as an [Exploration] does, but without a triage. Returns what the try counts as.
+    /// Learns from the result of a try as an [Exploration] does, but neither confirms nor shrinks a violation. Returns the verdict that the
+    /// search counts for the try.
     ///
     /// @throws ClusterException if the system does not run at all
     ExitCode learnWithoutTriage(TryResult result) {
@@ -153,8 +154,8 @@ final class GuidedPlans implements PlanSource {
             throw new ClusterException(result.observation().sentence());
         }
         Observation seen = inViewOfSurvey(tries, result.observation());
-        if (rulesOutStateSize(tries, result)) {
-            seen = result.rulingOutItsStateSize().observation();
+        if (rulesOutDataSize(tries, result)) {
+            seen = result.rulingOutItsDataSize().observation();
         } else if (rulesOutNodeCount(tries, result)) {
             seen = seen.excused(HarmlessCause.UNSUPPORTED_SIZE);
         }

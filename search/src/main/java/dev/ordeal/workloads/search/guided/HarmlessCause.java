@@ -7,8 +7,8 @@ enum HarmlessCause {
     /// A survey has a number of nodes with which the system does not start.
     UNSUPPORTED_SIZE(""),
 
-    /// A trial has values or keys that the system does not take.
-    REFUSED_STATE("it tried longer values or more keys than the system takes"),
+    /// The try tested longer values or more keys than the system accepts.
+    DATA_SIZE_REJECTED("it tried longer values or more keys than the system accepts"),
 
     /// The faults let too few operations through.
     TOO_HARSH("too few operations succeeded"),

@@ -50,8 +50,9 @@ final class IdleSlack {
         return state == State.UNTESTED;
     }
 
-    /// The survey need not be valid: its judge may take the planned silence of the clients for a system that hangs.
-    void learnQuietTime(Observation seen) {
+    /// Allows the slack if the cluster has kept its leader with it, and has served afterwards. The survey itself need not be valid,
+    /// because the checker may mistake the planned pause of the clients for a system that hangs.
+    void learnSlackSurvey(Observation seen) {
         boolean hasStayedHealthy =
                 seen.surveyFacts()
                         .filter(facts -> facts.leaderChanges() == 0 && facts.servedAtEnd())

@@ -38,8 +38,8 @@ final class RoundPlanner {
     /// The load of a try may cost as much as this many first starts. A longer try would save little, and take too long to shrink.
     private static final int STARTS_PER_LOAD = 8;
 
-    /// The load of a try makes at most about this many calls before its last round, because every violation is repeated at least once.
-    private static final long MAX_CALLS_OF_LOAD = 300_000;
+    /// A try begins no further round after about this many system calls. The limit is low because every violated try is run again.
+    private static final long MAX_SYSCALLS_OF_LOAD = 300_000;
 
     /// Of planned restarts, of which many wait for an event that never comes.
     private static final int RESTARTS_PER_NODE = 10;
@@ -85,7 +85,7 @@ final class RoundPlanner {
     private long computeMaxLoadNanos() {
         long calls =
                 Math.min(
-                        MAX_CALLS_OF_LOAD,
+                        MAX_SYSCALLS_OF_LOAD,
                         STARTS_PER_LOAD * Objects.requireNonNull(start).inCallsOfLoad());
         return calls * Window.SECOND / Math.max(1, callRates.get((callRates.size() - 1) / 2));
     }
@@ -128,7 +128,7 @@ final class RoundPlanner {
         List<Arrival> own = List.of();
         for (Window window : windows) {
             arrivals.addAll(
-                    readBack(
+                    planReadBack(
                             own,
                             load.whole().spec(),
                             window.fromNanos() - recoveryNanos / 2,
@@ -144,9 +144,9 @@ final class RoundPlanner {
                 .continued(0, strikes, load.endNanos());
     }
 
-    /// Reads the keys that a round has changed last, in the pause after it. A lost write then shows in its own round, and not only in the
-    /// final reads, so its repetition and its shrinking can leave out all later rounds.
-    private static List<Arrival> readBack(
+    /// Plans reads of the keys that a round has written most recently, for the pause after it. A lost write then shows in that pause, and not
+    /// only in the final reads, so replaying and shrinking can leave out all later rounds.
+    private static List<Arrival> planReadBack(
             List<Arrival> round, RunSpec spec, long fromNanos, long toNanos) {
         List<Operation> reads =
                 round.reversed().stream()

@@ -101,7 +101,7 @@ record SurveyPlans(Space space, Swarm swarm) {
     }
 
     /// Has no operations for the time of two failovers, so that only its heartbeats keep the leader in office. A short load comes before and after.
-    Candidate planQuietTime(int nodes, long electionNanos) {
+    Candidate planSlackSurvey(int nodes, long electionNanos) {
         long endNanos = SECOND + QUIET_ELECTIONS * electionNanos;
         Candidate calm = swarm.calm(nodes, endNanos + SECOND, 2 * LATER_RATE, KEYS);
         Scenario plan = calm.whole();

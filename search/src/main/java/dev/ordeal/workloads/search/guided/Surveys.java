@@ -132,7 +132,7 @@ final class Surveys {
             case FAILOVER -> IdleSlack.addToSlowHealing(plans.planFailover(survey.nodes));
             case IDLE_SLACK ->
                     slack.addLongest(
-                            plans.planQuietTime(survey.nodes, electionNanos), electionNanos);
+                            plans.planSlackSurvey(survey.nodes, electionNanos), electionNanos);
             case NODE_COUNT -> slack.addIfAllowed(plans.planShortLoad(survey.nodes), electionNanos);
         };
     }
@@ -152,7 +152,7 @@ final class Surveys {
         finished.add(done);
         switch (done.survey.topic) {
             case FAILOVER -> learnFailover(done.survey.nodes, seen);
-            case IDLE_SLACK -> slack.learnQuietTime(seen);
+            case IDLE_SLACK -> slack.learnSlackSurvey(seen);
             case NODE_COUNT -> {
                 if (unsurveyed.remove(done.survey.nodes) && !seen.rulesOutItsSize()) {
                     working.add(done.survey.nodes);
@@ -220,7 +220,7 @@ final class Surveys {
         return working.getFirst();
     }
 
-    /// Whether a try also asks if the system runs with a number of nodes that nobody has claimed.
+    /// Whether a try tests a number of nodes that the user has not asked for, so that the system may fail to start with it.
     boolean isOptional(int index) {
         return find(index)
                 .filter(survey ->

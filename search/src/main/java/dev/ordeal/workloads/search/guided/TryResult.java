@@ -116,9 +116,9 @@ record TryResult(
     }
 
     /// The same try, in which whatever went wrong only rules out the size that it has tried.
-    TryResult rulingOutItsStateSize() {
+    TryResult rulingOutItsDataSize() {
         return new TryResult(
-                observation.excused(HarmlessCause.REFUSED_STATE).with(Map.of()),
+                observation.excused(HarmlessCause.DATA_SIZE_REJECTED).with(Map.of()),
                 List.of(),
                 Map.of(),
                 Map.of(),

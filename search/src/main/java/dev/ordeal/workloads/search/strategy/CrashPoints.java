@@ -23,7 +23,7 @@ public record CrashPoints() implements FaultStrategy {
         return draw(window, window.rng().percent(Weights.CRASH_ONLY_IN_OPERATIONS_PERCENT));
     }
 
-    /// The same only in the disk calls of ordinary operations, because such a write can tear in many ways.
+    /// As [#strikes], but only at the disk calls of client operations, whose writes can tear in many ways.
     public static List<Strike> inOperations(Window window) {
         return draw(window, /* isOrdinary= */ true);
     }
@@ -59,7 +59,7 @@ public record CrashPoints() implements FaultStrategy {
         return strikes;
     }
 
-    /// The same in the work that follows rare events, such as the receipt of a snapshot. Its calls are of usual kinds, so that no other
+    /// Draws crashes in the work that follows rare events, such as the receipt of a snapshot. Its calls are of usual kinds, so that no other
     /// trigger tells them apart. A strike whose event does not come costs nothing.
     public static List<Strike> inRareWork(Window window, Corpus corpus) {
         Rng rng = window.rng();
@@ -85,7 +85,7 @@ public record CrashPoints() implements FaultStrategy {
         return strikes;
     }
 
-    /// The same in the first start of the nodes.
+    /// Draws crashes in the first start of the nodes.
     public static List<Strike> inFirstStart(Window window) {
         Rng rng = window.rng();
         List<Fault> crashes = window.faultsOfOne(Weights.CRASHES);

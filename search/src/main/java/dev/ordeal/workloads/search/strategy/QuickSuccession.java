@@ -43,7 +43,7 @@ public record QuickSuccession(int crashPercent) implements FaultStrategy {
                             ? rng.logBetween(electionNanos / 2, 2 * electionNanos)
                             : rng.logBetween(10 * Window.MILLI, electionNanos / 2);
             Strike strike = window.strike(atNanos, durationNanos, fault);
-            strikes.add(isCrash ? aimAtDiskCall(strike, window) : strike);
+            strikes.add(isCrash ? maybeDeferToDiskCall(strike, window) : strike);
             atNanos +=
                     durationNanos
                             + rng.logBetween(
@@ -52,8 +52,8 @@ public record QuickSuccession(int crashPercent) implements FaultStrategy {
         return strikes;
     }
 
-    /// Often lets a crash wait for the next operation's work on a disk. It costs the same restart there, and can also tear a write.
-    private static Strike aimAtDiskCall(Strike crash, Window window) {
+    /// Defers some crashes to the next write or fsync of an operation. The restart costs the same, and the crash can also tear a write.
+    private static Strike maybeDeferToDiskCall(Strike crash, Window window) {
         Rng rng = window.rng();
         List<Fault> ofOneNode = window.faultsOfOne(Weights.CRASHES);
         if (ofOneNode.isEmpty() || !rng.percent(Weights.QUICK_CRASH_AT_DISK_CALL_PERCENT)) {

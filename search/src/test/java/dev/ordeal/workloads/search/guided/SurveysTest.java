@@ -143,7 +143,7 @@ final class SurveysTest {
         while (search.planner.sizes.findTrial(search.tries()).isEmpty()) {
             run(search, 1, plan -> observe(FEW_CALLS, 0));
         }
-        Observation excused = failBy(null).rulingOutItsStateSize().observation();
+        Observation excused = failBy(null).rulingOutItsDataSize().observation();
         SearchCounts counts = new SearchCounts();
         counts.add(
                 new Journal.Line(search.delta(excused), List.of(), null, null, List.of()),

@@ -27,8 +27,8 @@ public final class JvmEquipment implements Equipment {
                     "--limit-modules|-Djava\\.system\\.class\\.loader|-Xshare:(dump|on)"
                             + "|-XX:(SharedArchiveFile|ArchiveClassesAtExit|\\+RecordDynamicDumpInfo|AOTCache|AOTMode)");
 
-    /// Only one thread runs at a time, so a compiler thread gets no turn while another thread computes without system calls, as in a
-    /// start. That thread would stay in the interpreter, and take up to three times as long.
+    /// Only one thread runs at a time, so a compiler thread gets no turn while another thread computes without system calls, as during
+    /// startup. Without this option, the busy thread would stay in the interpreter, and take up to three times as long.
     private static final String FOREGROUND_COMPILATION = "-XX:-BackgroundCompilation";
 
     /// Each compilation in the foreground costs some system calls, so only hotter methods get one. Java 8 lacks this option.
@@ -42,7 +42,7 @@ public final class JvmEquipment implements Equipment {
     /// To be called outside of a simulation, where files are real.
     ///
     /// @param properties options that every JVM gets, such as `-Dname=value`
-    /// @param compilesInForeground whether a thread waits for the compilation of its hot methods
+    /// @param compilesInForeground whether the threads of a JVM block during JIT compilation
     public JvmEquipment(long seed, List<String> properties, boolean compilesInForeground)
             throws IOException {
         this.compilesInForeground = compilesInForeground;
