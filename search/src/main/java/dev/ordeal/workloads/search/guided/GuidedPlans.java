@@ -266,6 +266,8 @@ final class GuidedPlans implements PlanSource {
                 }
                 if (line.unlearnedIndex() == null) {
                     learn(line.lesson());
+                } else {
+                    countStrikesIfViolated(line.lesson().observation());
                 }
                 line.discoveries().stream()
                         .map(Discovery::signature)
@@ -287,6 +289,15 @@ final class GuidedPlans implements PlanSource {
                         .hidden()
                         .forEach(text -> planner.experiments.remark(Account.Topic.HIDDEN, text));
             }
+        }
+    }
+
+    /// The planner learns nothing from a try that was cut short. But if it is violated, the summary must not call its faults untried.
+    private void countStrikesIfViolated(Observation seen) {
+        if (seen.result() == ExitCode.VIOLATED) {
+            Optional.ofNullable(seen.measurements())
+                    .map(Measurements::counted)
+                    .ifPresent(countedNames::addAll);
         }
     }
 

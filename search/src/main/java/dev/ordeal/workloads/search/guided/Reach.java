@@ -42,7 +42,10 @@ public record Reach(
                         ? space.faults(space.base().nodes())
                         : space.around().spec().faults()) {
             Feature effect = Feature.ofFault(fault.kind(), fault.variant());
-            faults.put(effect.subject(), seen.contains(effect));
+            faults.merge(
+                    effect.subject(),
+                    seen.contains(effect) || search.hasCounted(fault),
+                    Boolean::logicalOr);
         }
         if (space.base().upgradeFrom() != null) {
             faults.put(Upgrade.KIND, seen.contains(Feature.ofFault(Upgrade.KIND, "")));

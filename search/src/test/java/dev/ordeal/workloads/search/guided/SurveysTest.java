@@ -170,6 +170,37 @@ final class SurveysTest {
     }
 
     @Test
+    void theFaultsOfAViolatedTryWereTriedAlsoIfItWasCutShort() {
+        GuidedPlans search = new GuidedPlans(space(3));
+        run(search, 1, plan -> observe(FEW_CALLS, 0));
+        Measurements measured =
+                new Measurements(
+                        1,
+                        1,
+                        1,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        List.of("power one"),
+                        List.of(),
+                        null,
+                        null);
+        Observation violated =
+                new Observation(ExitCode.VIOLATED, "lost", "lost", 1, 0, Map.of(), measured);
+
+        search.learn(new Journal.Line(search.delta(violated), List.of(), 1, null, List.of()));
+
+        assertThat(Reach.of(space(3), search).faults())
+                .containsEntry("power", true)
+                .containsEntry("partition", false);
+    }
+
+    @Test
     void mostTriesOfAPollingStoreHaveSlackAndSomeHaveExactTimers() {
         GuidedPlans search = new GuidedPlans(space(3));
         List<Scenario> plans = run(search, 30, plan -> observe(POLLING, 0));
