@@ -21,8 +21,17 @@ record LaneFaults(
     /// The beginning or the end of a fault.
     record Event(long atNanos, String text, String label) {}
 
+    /// If there is no room for all events, the ends of the faults are left out first.
     List<Event> events() {
-        return strikes().flatMap(this::events).limit(MAX_EVENTS).toList();
+        List<Event> all = strikes().flatMap(this::events).toList();
+        return all.size() <= MAX_EVENTS
+                ? all
+                : strikes().flatMap(strike -> events(strike).limit(1)).limit(MAX_EVENTS).toList();
+    }
+
+    /// The number of faults between the calls for which there is no room.
+    int countOmitted() {
+        return Math.max(0, (int) strikes().count() - MAX_EVENTS);
     }
 
     private Stream<Timeline.Strike> strikes() {

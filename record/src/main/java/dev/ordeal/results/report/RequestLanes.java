@@ -297,7 +297,11 @@ final class RequestLanes {
                         .filter(row -> !row.folded)
                         .mapToLong(Row::atNanos)
                         .summaryStatistics();
-        for (LaneFaults.Event event : new LaneFaults(run, lanes, holds, times).events()) {
+        LaneFaults faults = new LaneFaults(run, lanes, holds, times);
+        if (faults.countOmitted() > 0) {
+            notes.add("Not shown: %s.".formatted(Plural.of(faults.countOmitted(), "later fault")));
+        }
+        for (LaneFaults.Event event : faults.events()) {
             rows.add(
                     new Row(
                             event.atNanos(),

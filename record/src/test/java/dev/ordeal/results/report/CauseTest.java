@@ -249,6 +249,18 @@ final class CauseTest {
     }
 
     @Test
+    void manyFaultsBetweenTheCallsAreListedWithoutTheirEnds() throws IOException {
+        write(10, 400, "api", 1);
+        call(11, 12, 9, "db", "PUT k 1", "OK");
+        for (int node = 1; node <= 4; node++) {
+            strike(50L * node, "kill", "n" + node);
+        }
+        call(300, 301, 9, "db", "GET k", "1");
+
+        assertThat(brief("no job", 0)).contains("── n4 was killed").doesNotContain("started again");
+    }
+
+    @Test
     void aRetryShowsBothCalls() throws IOException {
         write(10, 400, "api", 1);
         call(11, 300, 9, "db", "ADD k 1", "FIRST");
