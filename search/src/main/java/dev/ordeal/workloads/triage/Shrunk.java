@@ -13,9 +13,9 @@ public record Shrunk(Violation violation, Outcome outcome, int runs, End end, bo
         /// Nothing more can be left out.
         MINIMAL("shrunk"),
         /// The limit of runs was reached. The result is the same on every machine.
-        RUNS("shrunk up to the limit of runs"),
+        RUNS("shrunk partly (out of runs)"),
         /// The time limit, Ctrl-C or the caller ended it. Another machine may get further.
-        STOPPED("shrunk until the time limit or an interrupt stopped it");
+        STOPPED("shrunk partly (out of time, or interrupted)");
 
         private final String words;
 
