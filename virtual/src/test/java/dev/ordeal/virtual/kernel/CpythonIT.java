@@ -65,6 +65,13 @@ final class CpythonIT {
             }
         });
         known.forEach(differing::remove);
+        // The simulation is a kernel without UDP-Lite. Over a hundred tests use it where the real
+        // kernel has it.
+        differing
+                .entrySet()
+                .removeIf(test ->
+                        test.getKey().contains("UDPLITE")
+                                && test.getValue().contains("Protocol not supported"));
         assertThat(real).containsValue(PASSED);
         assertThat(differing).as("tests that pass only on the real kernel").isEmpty();
         assertThat(known)
