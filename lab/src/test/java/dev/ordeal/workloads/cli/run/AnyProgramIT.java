@@ -73,7 +73,8 @@ final class AnyProgramIT {
                                         + store))
                 .as(out.toString())
                 .isOne();
-        assertThat(out.toString()).containsPattern("violated: .* read of k\\d+");
+        // The damaged value may be read, or may let a compare-and-set succeed.
+        assertThat(out.toString()).containsPattern("violated: (.* read|lost update) of k\\d+");
     }
 
     @Test
