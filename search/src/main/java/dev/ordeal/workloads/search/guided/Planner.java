@@ -305,10 +305,19 @@ final class Planner {
                         sizes.withDrawnValueSize(drawn.whole(), Weights.LONG_VALUES_PERCENT, rng),
                         drawn.endNanos());
         Window window = window(load, 0, load.endNanos(), unit, rng);
-        List<Strike> crashes = tearsWrites ? CrashPoints.inOperations(window) : List.of();
+        List<Strike> crashes = tearsWrites ? drawCrashesInWrites(window) : List.of();
         return crashes.isEmpty()
                 ? withStrikes(load, window)
                 : load.continued(0, crashes, load.endNanos());
+    }
+
+    /// Few crashes tear a write so that it matters. A try therefore has three times as many as usual, if restarts are cheap.
+    private List<Strike> drawCrashesInWrites(Window window) {
+        List<Strike> crashes = new ArrayList<>();
+        for (int i = rounds.isStartExpensive() ? 1 : 3; i > 0; i--) {
+            crashes.addAll(CrashPoints.inOperations(window));
+        }
+        return crashes;
     }
 
     private long drawnUnit(Rng rng) {
