@@ -8,6 +8,7 @@ import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.application.SurveyFacts;
 import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.strategy.Window;
+import dev.ordeal.workloads.session.ExitCode;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -53,11 +54,15 @@ final class IdleSlack {
     /// Allows the slack if the cluster has kept its leader with it, and has served afterwards. The survey itself need not be valid,
     /// because the checker may mistake the planned pause of the clients for a system that hangs.
     void learnSlackSurvey(Observation seen) {
-        boolean hasStayedHealthy =
-                seen.surveyFacts()
-                        .filter(facts -> facts.leaderChanges() == 0 && facts.servedAtEnd())
-                        .isPresent();
-        state = hasStayedHealthy && seen.hidesNoViolation() ? State.ALLOWED : State.HARMFUL;
+        boolean hasKeptLeader =
+                seen.surveyFacts().filter(facts -> facts.leaderChanges() == 0).isPresent();
+        boolean servedAtEnd = seen.surveyFacts().filter(SurveyFacts::servedAtEnd).isPresent();
+        // With the user's --time or --rate, the last second may have no operation.
+        boolean hasServed =
+                seen.result() == ExitCode.VALID
+                        || seen.has(HarmlessCause.KIND_NEVER_SUCCEEDED)
+                        || (servedAtEnd && seen.hidesNoViolation());
+        state = hasKeptLeader && hasServed ? State.ALLOWED : State.HARMFUL;
     }
 
     boolean isAllowed() {
