@@ -86,10 +86,9 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
             Comparator<Timeline.Strike> order,
             ChosenViolation violation,
             String remark) {
+        Set<Integer> covered = CoveredStrikes.findIds(candidates);
         List<Timeline.Strike> distinct =
-                candidates.stream()
-                        .filter(strike -> candidates.stream().noneMatch(strike::isCoveredBy))
-                        .toList();
+                candidates.stream().filter(strike -> !covered.contains(strike.id())).toList();
         List<Timeline.Strike> shown =
                 distinct.reversed().stream()
                         .sorted(order)

@@ -138,7 +138,7 @@ final class PageData {
         operations(json, chosen);
         json.put("density", chosen.cardinality() < history.size() ? density() : null);
         json.put("strikes", run.timeline.strikes());
-        json.put("coveredStrikes", run.timeline.findCoveredStrikes());
+        json.put("coveredStrikes", CoveredStrikes.findIds(run.timeline.struck()));
         json.put("steps", run.figures.steps());
         json.put("strings", strings.keySet());
         List<Section> named = new ArrayList<>();

@@ -71,21 +71,6 @@ record Timeline(
             return skipped == null && nodes.contains(node) && kind.equals(kindOfFault);
         }
 
-        /// Whether this strike added nothing, because the other one cut the same links, or held the same nodes down, for all of its
-        /// time. Of two strikes with equal times, the one with the lower id covers the other.
-        boolean isCoveredBy(Strike other) {
-            boolean hasSameEffect =
-                    List.of("partition", "pause", "kill").contains(kind)
-                            && fault.equals(other.fault)
-                            && !where.isEmpty()
-                            && where.equals(other.where)
-                            && Boolean.TRUE.equals(other.effective);
-            return hasSameEffect
-                    && other.fromNanos <= fromNanos
-                    && toNanos <= other.toNanos
-                    && (other.lastedNanos() > lastedNanos() || other.id < id);
-        }
-
         /// Its fault without the trigger.
         String name() {
             return fault.replace(trigger, "").strip();
@@ -207,16 +192,6 @@ record Timeline(
     /// The strikes that were not skipped.
     List<Strike> struck() {
         return strikes.stream().filter(strike -> strike.skipped() == null).toList();
-    }
-
-    /// Returns the ids of the strikes that only repeated a fault which was in force anyway. The picture of the evidence leaves them out, because
-    /// they would look like duplicates.
-    List<Integer> findCoveredStrikes() {
-        List<Strike> struck = struck();
-        return struck.stream()
-                .filter(strike -> struck.stream().anyMatch(strike::isCoveredBy))
-                .map(Strike::id)
-                .toList();
     }
 
     /// The outages of a node in the order of time. A strike may take its nodes down one after the other.
