@@ -21,17 +21,18 @@ record LaneFaults(
     /// The beginning or the end of a fault.
     record Event(long atNanos, String text, String label) {}
 
-    /// If there is no room for all events, the ends of the faults are left out first.
-    List<Event> events() {
-        List<Event> all = strikes().flatMap(this::events).toList();
-        return all.size() <= MAX_EVENTS
-                ? all
-                : strikes().flatMap(strike -> events(strike).limit(1)).limit(MAX_EVENTS).toList();
-    }
+    /// @param omittedFaults the number of faults between the calls for which there is no room
+    record Choice(List<Event> events, int omittedFaults) {}
 
-    /// The number of faults between the calls for which there is no room.
-    int countOmitted() {
-        return Math.max(0, (int) strikes().count() - MAX_EVENTS);
+    /// If there is no room for all events, the ends of the faults are left out first.
+    Choice choose() {
+        List<List<Event>> byStrike = strikes().map(strike -> events(strike).toList()).toList();
+        List<Event> all = byStrike.stream().flatMap(List::stream).toList();
+        if (all.size() <= MAX_EVENTS) {
+            return new Choice(all, 0);
+        }
+        List<Event> beginnings = byStrike.stream().limit(MAX_EVENTS).map(List::getFirst).toList();
+        return new Choice(beginnings, byStrike.size() - beginnings.size());
     }
 
     private Stream<Timeline.Strike> strikes() {

@@ -297,9 +297,9 @@ final class RequestLanes {
                         .filter(row -> !row.folded)
                         .mapToLong(Row::atNanos)
                         .summaryStatistics();
-        LaneFaults faults = new LaneFaults(run, lanes, holds, times);
-        if (faults.countOmitted() > 0) {
-            notes.add("Not shown: %s.".formatted(Plural.of(faults.countOmitted(), "later fault")));
+        LaneFaults.Choice faults = new LaneFaults(run, lanes, holds, times).choose();
+        if (faults.omittedFaults() > 0) {
+            notes.add("Not shown: %s.".formatted(Plural.of(faults.omittedFaults(), "later fault")));
         }
         for (LaneFaults.Event event : faults.events()) {
             rows.add(
