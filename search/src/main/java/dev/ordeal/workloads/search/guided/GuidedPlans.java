@@ -267,7 +267,10 @@ final class GuidedPlans implements PlanSource {
                 if (line.unlearnedIndex() == null) {
                     learn(line.lesson());
                 } else {
-                    countStrikesIfViolated(line.lesson().observation());
+                    // The planner learns nothing from a try that was cut short. But the summary
+                    // must
+                    // not call the faults of its violation untried.
+                    rememberCountedNames(line.lesson().observation());
                 }
                 line.discoveries().stream()
                         .map(Discovery::signature)
@@ -289,15 +292,6 @@ final class GuidedPlans implements PlanSource {
                         .hidden()
                         .forEach(text -> planner.experiments.remark(Account.Topic.HIDDEN, text));
             }
-        }
-    }
-
-    /// The planner learns nothing from a try that was cut short. But if it is violated, the summary must not call its faults untried.
-    private void countStrikesIfViolated(Observation seen) {
-        if (seen.result() == ExitCode.VIOLATED) {
-            Optional.ofNullable(seen.measurements())
-                    .map(Measurements::counted)
-                    .ifPresent(countedNames::addAll);
         }
     }
 
@@ -345,13 +339,17 @@ final class GuidedPlans implements PlanSource {
                         && behaviours().contains(Feature.ofFault(fault.kind(), fault.variant())));
     }
 
-    private void measure(int index, Observation seen) {
+    private void rememberCountedNames(Observation seen) {
         List<String> counted = seen.measurements() == null ? null : seen.measurements().counted();
         if (counted == null) {
             hasUncountedTries |= seen.result() == ExitCode.VALID;
         } else if (seen.result() != ExitCode.UNDECIDED) {
             countedNames.addAll(counted);
         }
+    }
+
+    private void measure(int index, Observation seen) {
+        rememberCountedNames(seen);
         ApplicationPlanner application = planner.application;
         bounds.add(seen, application == null ? List.of() : application.count(index, seen));
         planner.sizes.findTrial(index).ifPresent(trial -> bounds.addTrial(trial, seen));
