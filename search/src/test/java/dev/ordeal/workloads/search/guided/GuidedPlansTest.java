@@ -328,23 +328,7 @@ final class GuidedPlansTest {
                                 null)
                         .requesting(faults);
         GuidedPlans search = new GuidedPlans(space);
-        Measurements measured =
-                new Measurements(
-                        1,
-                        1,
-                        1,
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        List.of("kill all", "partition one"),
-                        List.of(),
-                        null,
-                        null);
+        Measurements measured = TestMeasurements.withCounted("kill all", "partition one");
         search.learn(
                 search.delta(new Observation(ExitCode.VALID, "", "", 1, 0, Map.of(), measured)));
 

@@ -44,10 +44,7 @@ final class RoundPlannerTest {
                                 null,
                                 null,
                                 null));
-        Measurements measured =
-                new Measurements(
-                        1, 1, 1, List.of(), List.of(), List.of(), null, cost, null, null, null,
-                        null, List.of(), null, null);
+        Measurements measured = TestMeasurements.withStartCost(cost);
         List<Scenario> plans = new ArrayList<>();
         while (plans.size() < count) {
             Scenario plan = search.plan(search.tries());

@@ -53,10 +53,7 @@ final class SurveysTest {
     /// A valid try with a failover of one second.
     private static Observation observe(ThreadProfile.Calls calls, int leaderChanges) {
         SurveyFacts facts = new SurveyFacts(List.of(2 * SECOND), leaderChanges, 0, true, calls, 10);
-        Measurements measured =
-                new Measurements(
-                        1, 1, 1, List.of(), List.of(), List.of(), null, null, null, null, null,
-                        null, List.of(), null, facts);
+        Measurements measured = TestMeasurements.withSurvey(facts);
         return new Observation(
                 ExitCode.VALID,
                 "",
@@ -173,23 +170,7 @@ final class SurveysTest {
     void theFaultsOfAViolatedTryWereTriedAlsoIfItWasCutShort() {
         GuidedPlans search = new GuidedPlans(space(3));
         run(search, 1, plan -> observe(FEW_CALLS, 0));
-        Measurements measured =
-                new Measurements(
-                        1,
-                        1,
-                        1,
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        List.of("power one"),
-                        List.of(),
-                        null,
-                        null);
+        Measurements measured = TestMeasurements.withCounted("power one");
         Observation violated =
                 new Observation(ExitCode.VIOLATED, "lost", "lost", 1, 0, Map.of(), measured);
 
