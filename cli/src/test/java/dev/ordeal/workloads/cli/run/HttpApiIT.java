@@ -94,7 +94,8 @@ final class HttpApiIT {
                 """);
 
         assertThat(service.ordeal(2, RUN + " --start-timeout 5s"))
-                .containsSubsequence("the run proves nothing", "not logged in");
+                .containsSubsequence(
+                        "UNDECIDED: none of", "buy operations succeeded", "not logged in");
     }
 
     @Test
