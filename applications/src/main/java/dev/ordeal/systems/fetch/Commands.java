@@ -122,7 +122,7 @@ public final class Commands {
 
     private static Deadline.Exceeded exceeded(List<String> command, Duration limit) {
         return new Deadline.Exceeded(
-                "%s did not end within %s s: it must not wait for anything, such as a password"
+                "%s did not end within %s s (it must not wait for anything, such as a password)"
                         .formatted(String.join(" ", command), limit.toMillis() / 1e3));
     }
 

@@ -80,10 +80,11 @@ final class AttachedCommands {
     }
 
     private <T> T send(String verb, EngineCalls.Request<T> request) throws IOException {
+        long beganNanos = System.nanoTime();
         try {
             return engine == null ? request.send() : engine.repeating(verb, request);
         } catch (Deadline.Exceeded e) {
-            throw incidents.fail(Kind.CONTROL_LOST, String.valueOf(e.getMessage()));
+            throw incidents.fail(Kind.CONTROL_LOST, beganNanos, String.valueOf(e.getMessage()));
         }
     }
 }

@@ -114,12 +114,13 @@ public final class NodeStops {
     }
 
     private void runStopCommand(Attached system, NodeId node) throws IOException {
+        long beganNanos = System.nanoTime();
         try {
             system.stop(node);
         } catch (Deadline.Exceeded e) {
             throw host.incidents()
                     .orElseThrow()
-                    .fail(Incident.Kind.CONTROL_LOST, String.valueOf(e.getMessage()));
+                    .fail(Incident.Kind.CONTROL_LOST, beganNanos, String.valueOf(e.getMessage()));
         }
     }
 
