@@ -153,6 +153,10 @@ final class VirtualRecording {
             }
             jvm.close();
             if (isNew) {
+                // Without a verdict, nothing else shows these notes, and one may name the cause.
+                new ContainerNotes(directory.nodes())
+                        .sentences()
+                        .forEach(sentence -> session.note("note: " + Printable.line(sentence)));
                 throw e;
             }
             return runIn(SimulatedJvm.start(options()));

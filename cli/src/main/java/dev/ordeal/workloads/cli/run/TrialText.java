@@ -40,6 +40,10 @@ final class TrialText {
         }
     }
 
+    void printNotes(PrintWriter out, List<String> notes) {
+        notes.forEach(note -> out.println("note: " + whole(note)));
+    }
+
     private static String word(TriedCheck.Result result) {
         return switch (result) {
             case HOLDS -> "holds";

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.cli.run;
 
+import dev.ordeal.nemesis.jvm.ContainerNotes;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.OwnLoad;
@@ -125,7 +126,9 @@ public final class TryCommand extends OrdealCommand {
         }
         TrialText text = new TrialText(report, isRaw);
         text.printEntries(out());
-        out().printf("%nlogs of the nodes: %s%n", nodes);
+        out().println();
+        text.printNotes(out(), new ContainerNotes(nodes).sentences());
+        out().printf("logs of the nodes: %s%n", nodes);
         tested.claims().levels().keySet().stream()
                 .filter(other -> !other.equals(spec.workload().name()))
                 .forEach(other ->

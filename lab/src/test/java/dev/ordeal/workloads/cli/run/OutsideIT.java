@@ -89,6 +89,23 @@ final class OutsideIT {
     }
 
     @Test
+    void aFailedHandshakeIsNamedAlsoWithoutAVerdict() throws Exception {
+        Path program = folder.resolve("app.py");
+        Files.writeString(
+                program,
+                Files.readString(program)
+                        .replace(
+                                "ssl.create_default_context()",
+                                "ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)"));
+        String note = "note: every TLS handshake from api to api.payments.example failed";
+
+        assertThat(ordeal("try --timeout 2s")).contains(note).endsWith("exit code 2");
+        assertThat(ordeal(RUN + "--time 1s --start-timeout 3s --seed 1"))
+                .contains(note, "did not answer any of its operations")
+                .endsWith("exit code 255");
+    }
+
+    @Test
     void otherClustersAndUnknownRoutesAreRefused() throws Exception {
         assertThat(ordeal(RUN + "--cluster docker"))
                 .contains("outside needs --cluster virtual")
