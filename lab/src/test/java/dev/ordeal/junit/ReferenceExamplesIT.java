@@ -31,6 +31,7 @@ final class ReferenceExamplesIT {
 
     @BeforeEach
     void ordealIsOnThePath() throws IOException {
+        assumeTrue(LinuxCluster.whyNot().isEmpty(), "no virtual time here");
         shell = PageShell.withOrdeal(folder);
     }
 
@@ -38,7 +39,6 @@ final class ReferenceExamplesIT {
     @ValueSource(
             strings = {"formats", "http-apis", "outside", "serial", "tests-as-load", "upgrades"})
     void thePagePrintsWhatItShows(String page) throws Exception {
-        assumeTrue(LinuxCluster.whyNot().isEmpty(), "no virtual time here");
         shell.run("mkdir examples && cp -R '%s/tracker' examples".formatted(EXAMPLES));
         List<Block> blocks = Block.of("reference/" + page + ".md");
         assertThat(blocks).extracting(Block::language).containsSubsequence("sh", "text");
@@ -46,7 +46,8 @@ final class ReferenceExamplesIT {
         shell.carryOut(blocks);
     }
 
-    /// Each block of log lines is followed by its pattern and its verdict.
+    /// Each block of log lines is followed by its pattern and its verdict. In real time, the verdict would name whichever nodes
+    /// happened to start first.
     @Test
     void theLogLinesViolateTheirPatterns() throws Exception {
         shell.run("ordeal init --example store && cd store");
@@ -64,7 +65,7 @@ final class ReferenceExamplesIT {
                     store.resolve("logs.yaml"), description + blocks.get(position + 1).text());
             assertShows(
                     shell.run(
-                            "ordeal run register --system logs.yaml --time 1s --rate 20 --seed 1 --ignore progress # exit code 1"),
+                            "ordeal run register --system logs.yaml --cluster virtual --time 1s --rate 20 --seed 1 --ignore progress # exit code 1"),
                     blocks.get(position + 2).text());
         }
     }
