@@ -68,8 +68,7 @@ final class Progress {
         details.put("healedNanos", healed);
         String since = hadFault ? "the last fault was healed" : "the load had ended";
         if (lifted) {
-            if (IntStream.range(0, history.size())
-                    .noneMatch(i -> UNREADABLE.contains(history.f(i)))) {
+            if (isReadable()) {
                 answered("read", since);
             }
             answered("write", since);
@@ -93,6 +92,15 @@ final class Progress {
                         .formatted(compared.words(Unit.OPERATION), since, followers.agreement());
         return Finding.of(NAME, violated, open, answered, compared, List.of(), details)
                 .withWarnings(followers.warnings);
+    }
+
+    /// Whether the workload can read. Transactions always can, but the user's own operations may include no read.
+    private boolean isReadable() {
+        return IntStream.range(0, history.size()).noneMatch(i -> UNREADABLE.contains(history.f(i)))
+                && IntStream.range(0, history.size())
+                        .anyMatch(i ->
+                                history.f(i).equals("txn")
+                                        || Operation.reads(history.f(i), history.argument(i)));
     }
 
     private void healed(long atNanos) {

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProgressTest {
     private static final long SECOND = 1_000_000_000L;
@@ -141,11 +143,12 @@ class ProgressTest {
                                 .contains("n1 ended at index 3, but n2 had applied index 5"));
     }
 
-    @Test
-    void noReadIsDemandedOfDataThatNobodyReads() {
+    @ParameterizedTest
+    @ValueSource(strings = {"generate", "next"})
+    void noReadIsDemandedOfDataThatNobodyReads(String operation) {
         HistoryBuilder builder = new HistoryBuilder();
         builder.nemesis(new NemesisEvent.PhaseEntered(SECOND, RunPhase.HEAL));
-        builder.invoke(2 * SECOND, 0L, "generate", "ids", new Result.Unknown(), null, null);
+        builder.invoke(2 * SECOND, 0L, operation, "ids", new Result.Unknown(), null, null);
         builder.ok(3 * SECOND, 0L, new Result.Value(1L));
         RunRecord record =
                 new RunRecord(
@@ -154,6 +157,21 @@ class ProgressTest {
                         List.of("progress"),
                         new Expectations(List.of(), 0, 0, 5 * SECOND));
         assertThat(Progress.check(record).verdict()).isInstanceOf(Verdict.Valid.class);
+    }
+
+    @Test
+    void dataThatWasReadBeforeTheHealingMustBeReadAfterIt() {
+        HistoryBuilder builder = new HistoryBuilder();
+        builder.invoke(0, 0L, "get", "k1", new Result.Unknown(), null, null);
+        builder.ok(1, 0L, new Result.Value(1L));
+        builder.nemesis(new NemesisEvent.PhaseEntered(SECOND, RunPhase.HEAL));
+        builder.invoke(2 * SECOND, 0L, "next", "k1", new Result.Unknown(), null, null);
+        builder.ok(3 * SECOND, 0L, new Result.Value(2L));
+
+        Verdict verdict = Progress.check(record(builder)).verdict();
+
+        assertThat(verdict).isInstanceOf(Verdict.Undecided.class);
+        assertThat(verdict.sentence()).contains("no read was tried");
     }
 
     /// A run without faults has nothing to lift, but its healing phase must show progress too.
