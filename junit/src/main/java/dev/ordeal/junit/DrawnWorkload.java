@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The workload of a test that draws its own operations. The test also supplies the checks of the data.
 ///
-/// @param hasRead whether the client can run a `read` without an argument
+/// @param sampleRead an operation that only reads, to be sent for any key; null if the test has none
 /// @param finalOperation the name of what is sent for each key after healing; null: the read
 record DrawnWorkload(
-        Function<Draw, Operation> generator, boolean hasRead, @Nullable String finalOperation)
+        Function<Draw, Operation> generator,
+        @Nullable Operation sampleRead,
+        @Nullable String finalOperation)
         implements Workload {
 
     static final int SAMPLES = 1_000;
@@ -71,7 +73,9 @@ record DrawnWorkload(
 
     @Override
     public Optional<Operation> read(String key) {
-        return hasRead ? Optional.of(Operation.read(key)) : Optional.empty();
+        return Optional.ofNullable(sampleRead)
+                .map(read ->
+                        new Operation(read.f(), read.key() == null ? null : key, read.argument()));
     }
 
     @Override

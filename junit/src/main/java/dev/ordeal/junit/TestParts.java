@@ -110,15 +110,13 @@ final class TestParts implements JavaTest {
     }
 
     private Workload createWorkload(Function<Draw, Operation> draws) {
-        List<Operation> reads =
+        boolean hasRead = client != null && client.operationNames().contains(Operation.READ);
+        Operation read =
                 DrawnWorkload.sample(draws, "k1", "1")
-                        .filter(drawn -> drawn.f().equals(Operation.READ))
-                        .toList();
-        boolean hasRead =
-                reads.isEmpty()
-                        ? client != null && client.operationNames().contains(Operation.READ)
-                        : reads.stream().allMatch(read -> read.equals(Operation.read("k1")));
-        return new DrawnWorkload(draws, hasRead, finalOperation);
+                        .filter(Operation::reads)
+                        .findFirst()
+                        .orElse(hasRead ? Operation.read("k1") : null);
+        return new DrawnWorkload(draws, read, finalOperation);
     }
 
     /// Returns the claims of a system under this test. They name the workload, since the test has supplied what it needs.

@@ -66,9 +66,8 @@ final class TypedTestsIT {
 
     private record Sum(long total) {}
 
-    private static final TestClient<Address> CLIENT =
+    private static final TestClient<Address> ADDING_CLIENT =
             TestClient.of(node -> node.address("client"))
-                    .operation("read", (server, op) -> add(server, op.requiredKey(), 0))
                     .operation(
                             "sum-up",
                             (server, op) ->
@@ -78,6 +77,9 @@ final class TypedTestsIT {
                                             Objects.requireNonNull(op.argument(Addition.class))
                                                     .amount))
                     .noEffect(ConnectException.class);
+
+    private static final TestClient<Address> CLIENT =
+            ADDING_CLIENT.operation("read", (server, op) -> add(server, op.requiredKey(), 0));
 
     private static final Model<Sum> MODEL =
             Model.of(
@@ -130,6 +132,27 @@ final class TypedTestsIT {
                             history ->
                                     assertThat(history.operations())
                                             .anyMatch(each -> each.f().equals("read")))
+                    .run();
+        }
+
+        @OrdealTest(seeds = 1)
+        void withoutRead(Ordeal ordeal) {
+            describe(ordeal.system(SUMS))
+                    .operations(draw -> draw.operation("sum-up", new Addition(1)))
+                    .client(ADDING_CLIENT)
+                    .run();
+        }
+
+        @OrdealTest(seeds = 1)
+        void withGet(Ordeal ordeal) {
+            describe(ordeal.system(SUMS))
+                    .operations(draw ->
+                            draw.random().nextBoolean()
+                                    ? draw.operation("get", new Addition(0))
+                                    : draw.operation("sum-up", new Addition(1)))
+                    .client(
+                            ADDING_CLIENT.operation(
+                                    "get", (server, op) -> add(server, op.requiredKey(), 0)))
                     .run();
         }
 
@@ -261,6 +284,16 @@ final class TypedTestsIT {
         assertThat(record.resolve("verdict.json"))
                 .content()
                 .contains("linearizable sums", "has reads");
+    }
+
+    @Test
+    void aTestNeedsNoRead() {
+        assertThat(run("withoutRead", Map.of())).isEqualTo(UserTests.PASSED);
+    }
+
+    @Test
+    void aReadMayBeCalledGetAndTakeAnArgument() {
+        assertThat(run("withGet", Map.of())).isEqualTo(UserTests.PASSED);
     }
 
     @Test
