@@ -1,4 +1,5 @@
 name: consul
+inherit: none
 ports: {client: 8500, peer: 8300}
 start: [consul, agent, -server, -bootstrap-expect=3, "-node={id}", "-bind={ip}", "-client={ip}", "-data-dir={data}", -config-file=agent.hcl]
 files:
@@ -16,5 +17,5 @@ operations:
     version: /0/ModifyIndex
     absent: [404]
   write: {http: "PUT /v1/kv/{key}", body: "{value}", ok: [200 true]}
-  cas: {http: "PUT /v1/kv/{key}?cas={version}", body: "{value}", ok: [200 true], fail: [200 false]}
+  cas: {http: "PUT /v1/kv/{key}?cas={version}", body: "{value}", ok: [200 true], refused: [200 false]}
 claims: {register: linearizable}

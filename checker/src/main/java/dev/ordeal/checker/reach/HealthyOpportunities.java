@@ -73,16 +73,17 @@ record HealthyOpportunities(History history, KeyCalls key) {
     private long countFalseComparisons(boolean expectsAbsent) {
         long count = 0;
         boolean hasValue = false;
-        Set<Integer> servedProcesses = new HashSet<>();
+        // A failure stands for a mismatch only at a node that takes changes. Others fail
+        // everything.
+        Set<String> changingNodes = new HashSet<>();
         for (int place = 0; place < key.size(); place++) {
-            int process = history.processId(key.operation(place));
+            String node = key.call(place).node();
             if (key.isOk(place) && key.changes(place)) {
                 hasValue = !key.f(place).equals("delete");
-                servedProcesses.add(process);
+                changingNodes.add(node);
             } else if (key.f(place).equals("cas")
                     && hasValue
-                    && (key.isRefused(place)
-                            || (isDeclared(place) && servedProcesses.contains(process)))
+                    && (key.isRefused(place) || (isDeclared(place) && changingNodes.contains(node)))
                     && expectsAbsent(place) == expectsAbsent) {
                 count++;
             }

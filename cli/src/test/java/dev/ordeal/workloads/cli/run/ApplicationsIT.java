@@ -243,7 +243,10 @@ final class ApplicationsIT {
     void consulNeedsNoClientProgram() throws IOException {
         copy("consul", "consul");
         String load =
-                "register --cluster virtual --time 6s --rate 60 --keys 2 --seed 1 --faults partition:one";
+                "register --cluster virtual --time 30s --rate 20 --keys 2 --seed 1 --faults partition:one";
+        assertThat(run(0, load)).containsPattern("cas +[1-9]");
+        // Release 0.5.0 described a mismatch in this way.
+        change("refused: [200 false]", "fail: [200 false]");
         assertThat(run(0, load)).containsPattern("cas +[1-9]");
         change("?consistent", "?stale");
         assertThat(run(1, load)).containsPattern("violated +linearizable register");
