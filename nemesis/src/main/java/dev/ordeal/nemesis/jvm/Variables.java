@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /// The variables that a simulated machine passes on to its programs. One more moves what a program has in memory, and that can give another run.
 public final class Variables {
-    /// Of the user's session, and not of the tested system.
+    /// Of the user's session, and not of the tested system. Maven exports its command line, which differs between a test and its replay.
     private static final Pattern OF_SESSION =
             Pattern.compile(
                     """
@@ -25,7 +25,7 @@ public final class Variables {
                     | (GNOME|KONSOLE|KITTY|ALACRITTY|WEZTERM|GHOSTTY|VTE|WT|VSCODE|STARSHIP|ATUIN|DIRENV)_.* | WSL_INTEROP
                     | DISPLAY | WAYLAND.* | WINDOWID | XAUTHORITY | XDG_.* | DBUS_.* | SESSION_MANAGER | DESKTOP_.* | SSH_.* | SUDO_.*
                     | INVOCATION_ID | JOURNAL_STREAM | SYSTEMD_EXEC_PID | MANAGERPID
-                    | (GITHUB|RUNNER|CI|BUILD|GITLAB|BUILDKITE|CIRCLE|JENKINS)_.*
+                    | (GITHUB|RUNNER|CI|BUILD|GITLAB|BUILDKITE|CIRCLE|JENKINS)_.* | MAVEN_CMD_LINE_ARGS
                     """,
                     Pattern.COMMENTS);
 

@@ -143,4 +143,15 @@ final class InstallationTest {
                                 Map.of("TOKEN", "t", "PATH", "/none:/bin", "EDITOR", "vi"),
                                 "sh"));
     }
+
+    @Test
+    void theCommandLineOfMavenDoesNotReachAProgram() {
+        Map<String, String> ofTest = Map.of("TOKEN", "t", "MAVEN_CMD_LINE_ARGS", "test");
+        Map<String, String> ofReplay =
+                Map.of("TOKEN", "t", "MAVEN_CMD_LINE_ARGS", "test -Dordeal.plan=plan.json");
+
+        assertThat(Variables.withoutSession(ofTest))
+                .containsKey("TOKEN")
+                .isEqualTo(Variables.withoutSession(ofReplay));
+    }
 }
