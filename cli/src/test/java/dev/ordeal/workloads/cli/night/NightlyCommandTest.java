@@ -22,6 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("nightly")
 final class NightlyCommandTest {
+    /// With many clients, several may read the same old value. That counts as a lost write, and so as a second bug.
+    private static final String STALE_READS =
+            ", rate: 2000, keys: 1, clients: 4, bug: backup-reads";
+
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
@@ -61,8 +65,7 @@ final class NightlyCommandTest {
     /// Two nights with a planted bug, two without it, and one with it.
     @Test
     void aViolationIsNewThenKnownThenGoneThenBack() throws IOException {
-        String stale = ", rate: 2000, keys: 1, bug: backup-reads";
-        assertThat(night("2026-03-01", stale)).as("%s%s", out, err).isOne();
+        assertThat(night("2026-03-01", STALE_READS)).as("%s%s", out, err).isOne();
         Seen seen = summary("2026-03-01").signatures().getFirst();
         assertThat(summary("2026-03-01").signatures()).containsExactly(seen);
         assertThat(seen.state()).isEqualTo(State.NEW);
@@ -70,12 +73,13 @@ final class NightlyCommandTest {
         assertThat(Signatures.read(folder).all().getFirst().smallest().repeats())
                 .contains("2 of 2");
 
-        assertThat(night("2026-03-02", stale)).isZero();
+        assertThat(night("2026-03-02", STALE_READS)).isZero();
         assertThat(summary("2026-03-02").signatures())
                 .extracting(Seen::id, Seen::state)
                 .containsExactly(tuple(seen.id(), State.KNOWN));
 
-        assertThat(night("2026-03-03", ", rate: [10, 20, 30, 40, 2000], keys: 1")).isZero();
+        assertThat(night("2026-03-03", ", rate: [10, 20, 30, 40, 2000], keys: 1, clients: 4"))
+                .isZero();
         assertThat(summary("2026-03-03").campaigns().getFirst().tested().commands().getLast())
                 .as("the old seed keeps its options")
                 .contains("--rate 2000");
@@ -84,7 +88,7 @@ final class NightlyCommandTest {
                 .containsExactly(tuple(seen.id(), State.GONE));
 
         assertThat(night("2026-03-04", "")).isZero();
-        assertThat(night("2026-03-05", stale)).isOne();
+        assertThat(night("2026-03-05", STALE_READS)).isOne();
         assertThat(out.toString())
                 .containsPattern("BACK  " + seen.id() + ".*it was gone on 2026-03-03");
         assertThat(folder.resolve("nights/2026-03-05/summary.md"))
@@ -128,20 +132,16 @@ final class NightlyCommandTest {
 
     @Test
     void aSuiteCanFailUntilAViolationIsListed() throws IOException {
-        String stale = ", rate: 2000, keys: 1, bug: backup-reads";
         String strict = "fail_on: unlisted";
-        assertThat(night("2026-03-01", stale, strict)).isOne();
+        assertThat(night("2026-03-01", STALE_READS, strict)).isOne();
         String id = summary("2026-03-01").signatures().getFirst().id();
 
-        assertThat(night("2026-03-02", stale, strict)).isOne();
+        assertThat(night("2026-03-02", STALE_READS, strict)).isOne();
         assertThat(out.toString()).contains("KNOWN " + id, "until it is fixed");
         assertThat(folder.resolve("nights/2026-03-02/junit.xml")).content().contains("<failure");
 
-        // The fresh seed of the third night shows the same bug as a lost write.
-        String known =
-                "known: {'%s': %2$s, 36c1db7362: %2$s}"
-                        .formatted(id, "{issue: '17', until: 2027-01-01}");
-        assertThat(night("2026-03-03", stale, strict, known)).as("%s", out).isZero();
+        String known = "known: {'%s': {issue: '17', until: 2027-01-01}}".formatted(id);
+        assertThat(night("2026-03-03", STALE_READS, strict, known)).as("%s", out).isZero();
     }
 
     /// One run is too short for four kinds of faults, which makes the night undecided, and not the run.
