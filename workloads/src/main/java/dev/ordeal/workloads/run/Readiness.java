@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.cluster.supervision.StartPatience;
@@ -40,6 +41,9 @@ final class Readiness {
 
     /// The first node that ended while the cluster began to answer; null: none.
     private NemesisEvent.@Nullable NodeFailed endedAtStart;
+
+    /// When the current step of the start began.
+    private long stepBeganNanos;
 
     Readiness(
             Scenario scenario,
@@ -129,8 +133,19 @@ final class Readiness {
                                     clients.failures() + cluster.explainStart()));
         }
         throw new RunException.Unanswered(
-                "%s within %s s (--start-timeout): %s"
-                        .formatted(problem, startTimeout.toSeconds(), clients.failures()));
+                "%s within %s: %s".formatted(problem, describeStartLimit(), clients.failures()));
+    }
+
+    private String describeStartLimit() {
+        Duration waited = Duration.ofNanos(scheduler.nanos() - stepBeganNanos);
+        Duration twoIntervals = startTimeout.plusNanos(commandNanos()).multipliedBy(2);
+        boolean wasExtended =
+                startTimeout.equals(ClusterSpec.START_TIMEOUT)
+                        && waited.compareTo(twoIntervals) >= 0;
+        return wasExtended
+                ? "%s s (--start-timeout, extended while the nodes wrote files)"
+                        .formatted(waited.toSeconds())
+                : "%s s (--start-timeout)".formatted(startTimeout.toSeconds());
     }
 
     /// Waits for a leader and for the first answers. Fails with a [RunException] if they do not come.
@@ -159,6 +174,7 @@ final class Readiness {
     /// Starts the time limit for one step of the start, and returns a test of whether it has expired at a given time. Real nodes get
     /// more time while they make progress.
     LongPredicate newStartTimeLimit() {
+        stepBeganNanos = scheduler.nanos();
         if (spec.cluster() == RunSpec.ClusterKind.SIM) {
             return polling.patience(startTimeout.toNanos());
         }

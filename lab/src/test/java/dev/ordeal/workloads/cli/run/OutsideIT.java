@@ -101,7 +101,7 @@ final class OutsideIT {
 
         assertThat(ordeal("try --timeout 2s")).contains(note).endsWith("exit code 2");
         assertThat(ordeal(RUN + "--time 1s --start-timeout 3s --seed 1"))
-                .contains(note, "did not answer any of its operations")
+                .contains(note, "did not answer any of its operations within 3 s")
                 .endsWith("exit code 255");
     }
 
