@@ -32,6 +32,7 @@ import dev.ordeal.workloads.cli.run.TryCommand;
 import dev.ordeal.workloads.cli.terminal.BinaryOutput;
 import dev.ordeal.workloads.cli.terminal.CommandSource;
 import dev.ordeal.workloads.cli.terminal.Durations;
+import dev.ordeal.workloads.cli.terminal.EndsProcess;
 import dev.ordeal.workloads.cli.terminal.Output;
 import dev.ordeal.workloads.cli.terminal.PluginsOption;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
@@ -165,6 +166,9 @@ public final class Main implements BinaryOutput {
             }
         }
         Optional<Object> alone = alone(arguments.length == 0 ? "" : arguments[0]);
+        if (alone.orElse(null) instanceof EndsProcess) {
+            signalled.withdraw();
+        }
         PrintWriter err = new Output(System.err);
         int exitCode =
                 alone.map(it -> commandLine(List.of(it)))

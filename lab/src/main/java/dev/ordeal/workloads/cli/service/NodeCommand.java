@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.cli.service;
 
+import dev.ordeal.workloads.cli.terminal.EndsProcess;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Unmatched;
             "Runs one node of our own service until it is stopped.",
             "ordeal node --help lists its flags."
         })
-public final class NodeCommand implements Runnable {
+public final class NodeCommand implements Runnable, EndsProcess {
     @Unmatched private List<String> arguments = new ArrayList<>();
 
     @Override
