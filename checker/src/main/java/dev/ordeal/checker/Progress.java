@@ -68,7 +68,7 @@ final class Progress {
         details.put("healedNanos", healed);
         String since = hadFault ? "the last fault was healed" : "the load had ended";
         if (lifted) {
-            if (isReadable()) {
+            if (canWorkloadRead()) {
                 answered("read", since);
             }
             answered("write", since);
@@ -94,8 +94,8 @@ final class Progress {
                 .withWarnings(followers.warnings);
     }
 
-    /// Whether the workload can read. Transactions always can, but the user's own operations may include no read.
-    private boolean isReadable() {
+    /// Transactions can always read, but the user's own operations may include no read.
+    private boolean canWorkloadRead() {
         return IntStream.range(0, history.size()).noneMatch(i -> UNREADABLE.contains(history.f(i)))
                 && IntStream.range(0, history.size())
                         .anyMatch(i ->

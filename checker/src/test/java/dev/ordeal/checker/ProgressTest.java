@@ -160,7 +160,7 @@ class ProgressTest {
     }
 
     @Test
-    void dataThatWasReadBeforeTheHealingMustBeReadAfterIt() {
+    void aWorkloadWithReadsIsUndecidedIfItSendsNoneAfterHealing() {
         HistoryBuilder builder = new HistoryBuilder();
         builder.invoke(0, 0L, "get", "k1", new Result.Unknown(), null, null);
         builder.ok(1, 0L, new Result.Value(1L));

@@ -46,8 +46,8 @@ final class ReferenceExamplesIT {
         shell.carryOut(blocks);
     }
 
-    /// Each block of log lines is followed by its pattern and its verdict. In real time, the verdict would name whichever nodes
-    /// happened to start first.
+    /// On the page, each block of log lines is followed by its pattern and its verdict. The runs are simulated, because in real time the
+    /// verdict would name whichever nodes happened to start first.
     @Test
     void theLogLinesViolateTheirPatterns() throws Exception {
         shell.run("ordeal init --example store && cd store");

@@ -73,17 +73,18 @@ record HealthyOpportunities(History history, KeyCalls key) {
     private long countFalseComparisons(boolean expectsAbsent) {
         long count = 0;
         boolean hasValue = false;
-        // A failure stands for a mismatch only at a node that takes changes. Others fail
-        // everything.
-        Set<String> changingNodes = new HashSet<>();
+        // A failure may be a mismatch only at a node that has accepted a change of this key.
+        // A follower may fail every request.
+        Set<String> nodesThatAcceptedChange = new HashSet<>();
         for (int place = 0; place < key.size(); place++) {
             String node = key.call(place).node();
             if (key.isOk(place) && key.changes(place)) {
                 hasValue = !key.f(place).equals("delete");
-                changingNodes.add(node);
+                nodesThatAcceptedChange.add(node);
             } else if (key.f(place).equals("cas")
                     && hasValue
-                    && (key.isRefused(place) || (isDeclared(place) && changingNodes.contains(node)))
+                    && (key.isRefused(place)
+                            || (isDeclared(place) && nodesThatAcceptedChange.contains(node)))
                     && expectsAbsent(place) == expectsAbsent) {
                 count++;
             }

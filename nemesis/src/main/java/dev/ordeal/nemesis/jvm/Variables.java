@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 
 /// The variables that a simulated machine passes on to its programs. One more moves what a program has in memory, and that can give another run.
 public final class Variables {
-    /// Of the user's session, and not of the tested system. Maven exports its command line, which differs between a test and its replay.
+    /// The variables that programs do not inherit, because they describe the user's session. Maven exports its command line, which
+    /// differs between a test and its replay.
     private static final Pattern OF_SESSION =
             Pattern.compile(
                     """

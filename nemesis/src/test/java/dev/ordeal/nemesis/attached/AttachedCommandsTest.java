@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class AttachedCommandsTest {
     @Test
-    void theIncidentOfAHangingCommandBeginsWithThatCommand() {
+    void aHangingCommandIsRecordedFromTheTimeOfItsStart() {
         List<Incident> reported = new ArrayList<>();
         Incidents incidents = new Incidents();
         incidents.onIncident(reported::add);

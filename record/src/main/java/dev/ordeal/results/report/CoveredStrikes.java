@@ -24,17 +24,17 @@ final class CoveredStrikes {
     private CoveredStrikes() {}
 
     static SortedSet<Integer> findIds(List<Timeline.Strike> strikes) {
-        Map<Effect, Long> inForceUntil = new HashMap<>();
+        Map<Effect, Long> latestEndNanos = new HashMap<>();
         SortedSet<Integer> covered = new TreeSet<>();
         for (Timeline.Strike strike : strikes.stream().sorted(OUTERMOST_FIRST).toList()) {
             if (!KINDS.contains(strike.kind()) || strike.where().isEmpty()) {
                 continue;
             }
             Effect effect = new Effect(strike.fault(), strike.where());
-            if (strike.toNanos() <= inForceUntil.getOrDefault(effect, Long.MIN_VALUE)) {
+            if (strike.toNanos() <= latestEndNanos.getOrDefault(effect, Long.MIN_VALUE)) {
                 covered.add(strike.id());
             } else if (Boolean.TRUE.equals(strike.effective())) {
-                inForceUntil.put(effect, strike.toNanos());
+                latestEndNanos.put(effect, strike.toNanos());
             }
         }
         return covered;

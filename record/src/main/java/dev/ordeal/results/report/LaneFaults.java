@@ -21,10 +21,12 @@ record LaneFaults(
     /// The beginning or the end of a fault.
     record Event(long atNanos, String text, String label) {}
 
-    /// @param omittedFaults the number of faults between the calls for which there is no room
+    /// The events that the report shows.
+    ///
+    /// @param omittedFaults the number of faults of which not even the beginning is shown
     record Choice(List<Event> events, int omittedFaults) {}
 
-    /// If there is no room for all events, the ends of the faults are left out first.
+    /// Chooses at most [#MAX_EVENTS] events. If there are more, it leaves out the ends of the faults, and then the latest faults.
     Choice choose() {
         List<List<Event>> byStrike = strikes().map(strike -> events(strike).toList()).toList();
         List<Event> all = byStrike.stream().flatMap(List::stream).toList();

@@ -138,10 +138,11 @@ final class Readiness {
 
     private String describeStartLimit() {
         Duration waited = Duration.ofNanos(scheduler.nanos() - stepBeganNanos);
-        Duration twoIntervals = startTimeout.plusNanos(commandNanos()).multipliedBy(2);
+        // The first extension doubles the limit.
+        Duration extendedOnce = startTimeout.plusNanos(commandNanos()).multipliedBy(2);
         boolean wasExtended =
                 startTimeout.equals(ClusterSpec.START_TIMEOUT)
-                        && waited.compareTo(twoIntervals) >= 0;
+                        && waited.compareTo(extendedOnce) >= 0;
         return wasExtended
                 ? "%s s (--start-timeout, extended while the nodes wrote files)"
                         .formatted(waited.toSeconds())

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("nightly")
 final class NightlyCommandTest {
-    /// With many clients, several may read the same old value. That counts as a lost write, and so as a second bug.
+    /// Options with a bug that shows only as a stale read. With more clients, several may read the same old value in a row, which is
+    /// reported as a lost write, with another id.
     private static final String STALE_READS =
             ", rate: 2000, keys: 1, clients: 4, bug: backup-reads";
 

@@ -270,7 +270,7 @@ final class GuidedPlans implements PlanSource {
                     // The planner learns nothing from a try that was cut short. But the summary
                     // must
                     // not call the faults of its violation untried.
-                    rememberCountedNames(line.lesson().observation());
+                    rememberWhatWasTested(line.lesson().observation());
                 }
                 line.discoveries().stream()
                         .map(Discovery::signature)
@@ -339,7 +339,8 @@ final class GuidedPlans implements PlanSource {
                         && behaviours().contains(Feature.ofFault(fault.kind(), fault.variant())));
     }
 
-    private void rememberCountedNames(Observation seen) {
+    /// Remembers the faults that took effect and were observed in a try, and the mistakes that it could have shown.
+    private void rememberWhatWasTested(Observation seen) {
         List<String> counted = seen.measurements() == null ? null : seen.measurements().counted();
         if (counted == null) {
             hasUncountedTries |= seen.result() == ExitCode.VALID;
@@ -349,7 +350,7 @@ final class GuidedPlans implements PlanSource {
     }
 
     private void measure(int index, Observation seen) {
-        rememberCountedNames(seen);
+        rememberWhatWasTested(seen);
         ApplicationPlanner application = planner.application;
         bounds.add(seen, application == null ? List.of() : application.count(index, seen));
         planner.sizes.findTrial(index).ifPresent(trial -> bounds.addTrial(trial, seen));

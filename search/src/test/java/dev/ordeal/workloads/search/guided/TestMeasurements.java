@@ -14,7 +14,7 @@ final class TestMeasurements {
         return create(cost, null, null);
     }
 
-    /// @param names the texts of the faults of which a strike counted
+    /// @param names faults such as `kill all`, of which a strike took effect and was observed
     static Measurements withCounted(String... names) {
         return create(null, List.of(names), null);
     }
