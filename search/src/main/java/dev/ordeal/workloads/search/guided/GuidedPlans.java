@@ -267,9 +267,8 @@ final class GuidedPlans implements PlanSource {
                 if (line.unlearnedIndex() == null) {
                     learn(line.lesson());
                 } else {
-                    // The planner learns nothing from a try that was cut short. But the summary
-                    // must
-                    // not call the faults of its violation untried.
+                    // The planner learns nothing from a try that was cut short. But the
+                    // summary must not call the faults of its violation untried.
                     rememberWhatWasTested(line.lesson().observation());
                 }
                 line.discoveries().stream()
