@@ -3,7 +3,6 @@ package dev.ordeal.checker;
 import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.linear.Descriptions;
@@ -98,9 +97,7 @@ final class Progress {
     private boolean canWorkloadRead() {
         return IntStream.range(0, history.size()).noneMatch(i -> UNREADABLE.contains(history.f(i)))
                 && IntStream.range(0, history.size())
-                        .anyMatch(i ->
-                                history.f(i).equals("txn")
-                                        || Operation.reads(history.f(i), history.argument(i)));
+                        .anyMatch(i -> history.f(i).equals("txn") || history.onlyReads(i));
     }
 
     private void healed(long atNanos) {
@@ -119,8 +116,7 @@ final class Progress {
         boolean asked = false;
         List<Integer> unanswered = new ArrayList<>();
         for (int i = 0; i < history.size(); i++) {
-            if (history.invokedNanos(i) < healed
-                    || Operation.reads(history.f(i), history.argument(i)) != kind.equals("read")) {
+            if (history.invokedNanos(i) < healed || history.onlyReads(i) != kind.equals("read")) {
                 continue;
             }
             asked = true;
@@ -170,7 +166,7 @@ final class Progress {
             if (node == null) {
                 continue;
             }
-            if (Operation.reads(history.f(i), history.argument(i)) == kind.equals("read")) {
+            if (history.onlyReads(i) == kind.equals("read")) {
                 (isAfterHealing ? askedSince : askedBefore).add(node);
             } else if (isAfterHealing && history.outcome(i) == Outcome.OK) {
                 answering.add(node);
