@@ -28,6 +28,9 @@ public final class MissingCommits {
                         IntStream.of(transactions.list(step)).forEach(readVersions::set);
                     }
                 });
+        if (readKeys.isEmpty()) {
+            return List.of();
+        }
         IntPredicate isMissingAppend =
                 step ->
                         transactions.kind.get(step) == Transactions.APPEND
