@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
-import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.cluster.supervision.StartPatience;
@@ -42,8 +41,8 @@ final class Readiness {
     /// The first node that ended while the cluster began to answer; null: none.
     private NemesisEvent.@Nullable NodeFailed endedAtStart;
 
-    /// When the current step of the start began.
-    private long stepBeganNanos;
+    /// The time limit of the current step of the start; null in the cluster `sim`, which never extends it.
+    private @Nullable StartPatience patienceOfStep;
 
     Readiness(
             Scenario scenario,
@@ -137,16 +136,12 @@ final class Readiness {
     }
 
     private String describeStartLimit() {
-        Duration waited = Duration.ofNanos(scheduler.nanos() - stepBeganNanos);
-        // The first extension doubles the limit.
-        Duration extendedOnce = startTimeout.plusNanos(commandNanos()).multipliedBy(2);
-        boolean wasExtended =
-                startTimeout.equals(ClusterSpec.START_TIMEOUT)
-                        && waited.compareTo(extendedOnce) >= 0;
-        return wasExtended
-                ? "%s s (--start-timeout, extended while the nodes wrote files)"
-                        .formatted(waited.toSeconds())
-                : "%s s (--start-timeout)".formatted(startTimeout.toSeconds());
+        return Optional.ofNullable(patienceOfStep)
+                .flatMap(StartPatience::findExtendedLimit)
+                .map(limit ->
+                        "%s s (--start-timeout, extended while the nodes wrote files)"
+                                .formatted(limit.toSeconds()))
+                .orElseGet(() -> "%s s (--start-timeout)".formatted(startTimeout.toSeconds()));
     }
 
     /// Waits for a leader and for the first answers. Fails with a [RunException] if they do not come.
@@ -175,7 +170,6 @@ final class Readiness {
     /// Starts the time limit for one step of the start, and returns a test of whether it has expired at a given time. Real nodes get
     /// more time while they make progress.
     LongPredicate newStartTimeLimit() {
-        stepBeganNanos = scheduler.nanos();
         if (spec.cluster() == RunSpec.ClusterKind.SIM) {
             return polling.patience(startTimeout.toNanos());
         }
@@ -183,6 +177,7 @@ final class Readiness {
         StartPatience patience =
                 new StartPatience(
                         startTimeout.plusNanos(commandNanos()), folders, scheduler.nanos());
+        patienceOfStep = patience;
         return now -> {
             NemesisEvent.NodeFailed ended = endedAtStart;
             return (ended != null && now - ended.timeNanos() > LiveCluster.WITHOUT_A_NODE.toNanos())

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Decides how long to wait for starting nodes: one interval, and more while they write files, because a busy machine may need minutes.
@@ -47,6 +48,11 @@ public final class StartPatience {
         intervals++;
         deadlineNanos = nowNanos + interval.toNanos();
         return false;
+    }
+
+    /// Returns the whole time that the nodes have got, if it is more than one interval because they kept writing.
+    public Optional<Duration> findExtendedLimit() {
+        return intervals > 1 ? Optional.of(interval.multipliedBy(intervals)) : Optional.empty();
     }
 
     /// The number of bytes in the folders. Files may come and go meanwhile.

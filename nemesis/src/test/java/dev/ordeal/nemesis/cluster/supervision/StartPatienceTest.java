@@ -33,6 +33,7 @@ class StartPatienceTest {
         StartPatience patience = patience();
         assertThat(patience.isOver(INTERVAL - 1)).isFalse();
         assertThat(patience.isOver(INTERVAL)).isTrue();
+        assertThat(patience.findExtendedLimit()).isEmpty();
     }
 
     @Test
@@ -44,6 +45,7 @@ class StartPatienceTest {
         }
         write();
         assertThat(patience.isOver(StartPatience.MAX_INTERVALS * INTERVAL)).isTrue();
+        assertThat(patience.findExtendedLimit()).contains(Duration.ofMinutes(10));
     }
 
     @Test
