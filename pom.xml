@@ -224,6 +224,11 @@
         <version>1.0.1</version>
       </dependency>
       <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>2.22.0</version>
+      </dependency>
+      <dependency>
         <groupId>io.airlift</groupId>
         <artifactId>aircompressor</artifactId>
         <version>2.0.3</version>
@@ -238,7 +243,7 @@
         <artifactId>jgrapht-core</artifactId>
         <version>1.5.3</version>
         <exclusions>
-          <!-- Only one measure of centrality needs it. The judge with all that it needs is to stay below 5 MB. -->
+          <!-- Only one measure of centrality needs it. The judge with all that it needs is to stay below 7 MB. -->
           <exclusion>
             <groupId>org.apfloat</groupId>
             <artifactId>apfloat</artifactId>

@@ -236,7 +236,8 @@ final class EdnParser {
     private int skip() throws IOException {
         boolean comment = ahead == ';';
         while (ahead >= 0 && (comment || Character.isWhitespace(ahead) || ahead == ',')) {
-            boolean ends = read() == '\n';
+            int c = read();
+            boolean ends = c == '\n' || c == '\r';
             comment = ahead == ';' || (comment && !ends);
         }
         return ahead;
@@ -245,7 +246,7 @@ final class EdnParser {
     private int read() throws IOException {
         int c = ahead;
         ahead = in.read();
-        line += c == '\n' ? 1 : 0;
+        line += c == '\n' || (c == '\r' && ahead != '\n') ? 1 : 0;
         return c;
     }
 }

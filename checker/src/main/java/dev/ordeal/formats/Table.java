@@ -1,12 +1,19 @@
 package dev.ordeal.formats;
 
+import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.dataformat.csv.CsvFactory;
+import com.fasterxml.jackson.dataformat.csv.CsvParser;
+import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import dev.ordeal.checker.history.HistoryFormatException;
 import dev.ordeal.checker.history.JsonObjects;
 import dev.ordeal.checker.history.Vocabulary;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
 import java.io.Writer;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -60,16 +67,11 @@ final class Table {
     /// What stands above the names: a title, and empty rows.
     private static final int MOST_ABOVE = 5;
 
+    private static final Set<String> LITERALS = Set.of("true", "false", "null");
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,17})(\\.\\d+)?");
     private static final Pattern COMMA = Pattern.compile("-?\\d+,\\d+");
 
-    private final BufferedReader in;
-    private final char separator;
-
-    private Table(BufferedReader in, char separator) {
-        this.in = in;
-        this.separator = separator;
-    }
+    private Table() {}
 
     /// The names of the columns, if a file begins with them; otherwise empty.
     static String names(String head) {
@@ -94,31 +96,55 @@ final class Table {
 
     /// @param names what [#names] returned
     static void write(BufferedReader in, String names, Writer out) throws IOException {
-        String separators = names.replaceAll("[^,;\\t]", "");
-        Table table = new Table(in, separators.charAt(0));
-        for (String line = in.readLine();
-                line != null && !line.equals(names);
-                line = in.readLine()) {
-            out.write('\n');
-        }
-        out.write('\n');
-        List<String> columns = cells(names);
-        for (List<String> row = table.row(); !row.isEmpty(); row = table.row()) {
-            Map<String, String> fields = fields(columns, row);
-            if (!fields.isEmpty()) {
-                write(fields, out);
+        char separator = names.replaceAll("[^,;\\t]", "").charAt(0);
+        long headerLine = 1 + in.lines().takeWhile(line -> !line.equals(names)).count();
+        out.write("\n".repeat((int) headerLine));
+        long line = headerLine;
+        try (CsvParser header = parse(new StringReader(names), separator);
+                CsvParser rows = parse(in, separator)) {
+            List<String> columns = readRow(header).stream().map(String::strip).toList();
+            line++;
+            for (List<String> row = readRow(rows); !row.isEmpty(); row = readRow(rows)) {
+                Map<String, String> fields = fields(columns, row);
+                if (!fields.isEmpty()) {
+                    write(fields, out);
+                }
+                // A cell with several lines keeps the numbers of those that follow.
+                long nextLine = headerLine + rows.currentLocation().getLineNr();
+                do {
+                    out.write('\n');
+                } while (++line < nextLine);
             }
-            // A cell with several lines keeps the numbers of those that follow.
-            out.write(
-                    "\n"
-                            .repeat(
-                                    1
-                                            + (int)
-                                                    String.join("", row)
-                                                            .chars()
-                                                            .filter(c -> c == '\n')
-                                                            .count()));
+        } catch (JacksonException e) {
+            throw new HistoryFormatException(
+                    line,
+                    "not CSV: %s; put the whole cell in quotes, and double the quotes in it"
+                            .formatted(e.getOriginalMessage()));
         }
+    }
+
+    private static CsvParser parse(Reader text, char separator) throws IOException {
+        // Blanks around a cell count only inside quotes.
+        CsvParser csv = new CsvFactory().enable(CsvParser.Feature.TRIM_SPACES).createParser(text);
+        csv.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator));
+        return csv;
+    }
+
+    /// Returns the cells of the next row; none at the end.
+    private static List<String> readRow(CsvParser csv) throws IOException {
+        // Where semicolons separate the cells, commas stand in numbers.
+        boolean decimalCommas = csv.getSchema().getColumnSeparator() == ';';
+        List<String> cells = new ArrayList<>();
+        if (csv.nextToken() == JsonToken.START_ARRAY) {
+            while (csv.nextToken() == JsonToken.VALUE_STRING) {
+                String cell = csv.getText();
+                cells.add(
+                        decimalCommas && COMMA.matcher(cell).matches()
+                                ? cell.replace(',', '.')
+                                : cell);
+            }
+        }
+        return cells;
     }
 
     /// The fields of a row; empty if it is none of an operation.
@@ -156,7 +182,7 @@ final class Table {
             for (Map.Entry<String, String> field : fields.entrySet()) {
                 String cell = field.getValue();
                 json.writeFieldName(field.getKey());
-                if (cell.matches("true|false|null")) {
+                if (LITERALS.contains(cell)) {
                     json.writeRawValue(cell);
                 } else if (NUMBER.matcher(cell).matches()) {
                     json.writeNumber(new BigDecimal(cell));
@@ -182,48 +208,5 @@ final class Table {
         } catch (IOException e) {
             return false;
         }
-    }
-
-    /// The cells of the next row; empty at the end.
-    private List<String> row() throws IOException {
-        List<String> cells = new ArrayList<>();
-        StringBuilder cell = new StringBuilder();
-        boolean quoted = false;
-        int quotedLength = 0;
-        int c = in.read();
-        if (c < 0) {
-            return cells;
-        }
-        for (; c >= 0 && (quoted || c != '\n'); c = in.read()) {
-            if (c == '"' && quoted) {
-                in.mark(1);
-                quoted = in.read() == '"';
-                if (quoted) {
-                    cell.append('"');
-                } else {
-                    in.reset();
-                    quotedLength = cell.length();
-                }
-            } else if (c == '"' && cell.isEmpty()) {
-                quoted = true;
-            } else if (c == separator && !quoted) {
-                cells.add(text(cell, quotedLength));
-                quotedLength = 0;
-            } else if (quoted || c != ' ' || !cell.isEmpty()) {
-                cell.append((char) c);
-            }
-        }
-
-        cells.add(text(cell, quotedLength));
-        return cells;
-    }
-
-    /// Blanks around a cell count only inside quotes.
-    private String text(StringBuilder cell, int quotedLength) {
-        String text =
-                cell.substring(0, quotedLength) + cell.substring(quotedLength).stripTrailing();
-        cell.setLength(0);
-        // Where semicolons separate the cells, commas stand in numbers.
-        return separator == ';' && COMMA.matcher(text).matches() ? text.replace(',', '.') : text;
     }
 }

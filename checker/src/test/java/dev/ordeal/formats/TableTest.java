@@ -70,6 +70,32 @@ final class TableTest {
     }
 
     @Test
+    void aQuotedNameMayContainTheSeparator() throws IOException {
+        assertThat(read("client,\"note, long\",op,key,value,start_ms,end_ms\n1,n,put,k,v,1,5\n"))
+                .containsExactly("1 put k v OK 4");
+    }
+
+    @Test
+    void wrongQuotesAreRefusedWithTheirLine() {
+        String table = "Run 7\nop,start,end,value\nput,1,2,\"a\nb\"\n\n";
+        assertThatThrownBy(() -> read(table + "put,3,4,\"c\nput,5,6,d\n"))
+                .hasMessageStartingWith("line 6: not CSV: Missing closing quote");
+        assertThatThrownBy(() -> read(table + "put,3,4,\"c\"d\n"))
+                .hasMessageStartingWith("line 6: not CSV: ");
+        assertThatThrownBy(() -> read("op,start,end,value\nput,3,4,\"c\n"))
+                .hasMessageStartingWith("line 2: not CSV: ");
+    }
+
+    /// The format is recognized by the beginning of the file, which ends in a cell here.
+    @Test
+    void quotedCellsMayBeLong() throws IOException {
+        String row = "put,1,2,\"" + "x".repeat(50_000) + "\"\n";
+        assertThat(read("op,start,end,value\n" + row.repeat(3))).hasSize(3);
+        String first = "put,1,2,\"" + "x".repeat(200_000) + "\"\n";
+        assertThat(read("op,start,end,value\n" + first + row)).hasSize(2);
+    }
+
+    @Test
     void aRowMayBeAnEvent() throws IOException {
         assertThat(
                         read(

@@ -1,13 +1,11 @@
 package dev.ordeal.junit;
 
-import java.io.BufferedReader;
+import dev.ordeal.checker.io.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -42,7 +40,7 @@ record Seeds(Class<?> owner, String method, Path build) {
             if (in == null) {
                 return List.of();
             }
-            return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))
+            return TextFiles.decode(in.readAllBytes())
                     .lines()
                     .map(line -> line.replaceFirst("#.*", "").strip())
                     .filter(line -> !line.isEmpty())

@@ -1,9 +1,11 @@
 package dev.ordeal.systems.compose;
 
+import static java.util.stream.Collectors.joining;
+
+import dev.ordeal.checker.io.NotTextException;
+import dev.ordeal.checker.io.TextFiles;
 import dev.ordeal.nemesis.system.DescriptionFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -86,18 +88,13 @@ final class EnvFile {
 
     private static String text(Path file) {
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(DescriptionFiles.read(file)))
-                    .toString()
-                    .replaceFirst("^\uFEFF", "")
-                    .replace("\r\n", "\n");
+            return TextFiles.decode(DescriptionFiles.read(file)).lines().collect(joining("\n"));
+        } catch (NotTextException e) {
+            throw new IllegalArgumentException(
+                    "line %s of %s %s".formatted(e.line(), file, e.getMessage()), e);
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    Files.exists(file)
-                            ? file + " cannot be read as text in UTF-8"
-                            : "there is no file " + file,
-                    e);
+                    Files.exists(file) ? file + " cannot be read" : "there is no file " + file, e);
         }
     }
 }

@@ -1,14 +1,11 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.checker.io.NotTextException;
+import dev.ordeal.checker.io.TextFiles;
 import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.systems.compose.ComposeFile;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.Reader;
-import java.io.StringWriter;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +17,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
@@ -115,37 +111,21 @@ final class YamlFile implements ComposeFile.Yaml {
         }
     }
 
-    private InvalidSystemException invalid(int line, String problem) {
+    private InvalidSystemException invalid(long line, String problem) {
         return new InvalidSystemException("%s:%s: %s".formatted(file, line, problem));
     }
 
-    /// The text of a file in UTF-8, or in UTF-16 or UTF-32 with a byte order mark.
     private String text() {
-        byte[] bytes;
         try {
-            bytes = DescriptionFiles.read(file);
+            return TextFiles.decode(DescriptionFiles.read(file));
+        } catch (NotTextException e) {
+            throw invalid(e.line(), "this line " + e.getMessage());
         } catch (IOException e) {
             throw new InvalidSystemException(
                     Files.isDirectory(file)
                             ? file + ": this is a directory: name a file in it"
                             : file + ": it cannot be read: make it readable");
         }
-        StringWriter text = new StringWriter();
-        try (Reader reader = new YamlUnicodeReader(new ByteArrayInputStream(bytes))) {
-            reader.transferTo(text);
-            return text.toString();
-        } catch (CharacterCodingException e) {
-            throw invalid(
-                    firstBadLine(bytes), "this line is not valid UTF-8: save the file as UTF-8");
-        } catch (IOException e) {
-            throw new InvalidSystemException(file + ": it cannot be read: " + e.getMessage());
-        }
-    }
-
-    private static int firstBadLine(byte[] bytes) {
-        String replaced = new String(bytes, StandardCharsets.UTF_8);
-        int bad = Math.max(0, replaced.indexOf('\uFFFD'));
-        return (int) replaced.substring(0, bad).chars().filter(c -> c == '\n').count() + 1;
     }
 
     /// Composing recurses, and would overflow the stack.

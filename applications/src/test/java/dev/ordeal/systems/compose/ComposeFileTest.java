@@ -16,6 +16,7 @@ import dev.ordeal.systems.image.Images;
 import dev.ordeal.systems.image.TestImage;
 import dev.ordeal.systems.yaml.ComposedServices;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -236,6 +237,23 @@ services:
 
         assertThat(EnvFile.read(file, Map.of("E", "e")::get))
                 .isEqualTo(Map.of("A", "a#1", "B", "$A\nb", "C", "a#1\n$\"", "D", "", "E", "e"));
+    }
+
+    @Test
+    void anEnvFileIsUnicodeOrRefusedWithItsLine() throws IOException {
+        Path file = folder.resolve(".env");
+        String text = "A=1\rB=café\r";
+
+        Files.writeString(file, "\uFEFF" + text, StandardCharsets.UTF_16LE);
+        assertThat(EnvFile.read(file, name -> null)).isEqualTo(Map.of("A", "1", "B", "café"));
+
+        Files.writeString(file, text, StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> EnvFile.readRaw(file))
+                .hasMessageStartingWith("line 2 of " + file + " is not in UTF-8 (byte 0xE9)");
+
+        Files.writeString(file, text, StandardCharsets.UTF_16LE);
+        assertThatThrownBy(() -> EnvFile.readRaw(file))
+                .hasMessageContaining("UTF-16 without a byte order mark");
     }
 
     @Test

@@ -1,15 +1,14 @@
 package dev.ordeal.checker.history;
 
+import java.util.regex.Pattern;
+
 /// Some thousand first characters of a file, or all, without leading white space and comments, for recognizing its format.
 public record Beginning(String text) {
+    private static final Pattern BLANKS_AND_COMMENTS =
+            Pattern.compile("^(?:\\p{javaWhitespace}++|;[^\\r\\n]*+)*+");
+
     static Beginning of(String head) {
-        int begin = 0;
-        while (begin < head.length()
-                && (Character.isWhitespace(head.charAt(begin)) || head.charAt(begin) == ';')) {
-            int end = head.indexOf('\n', begin);
-            begin = head.charAt(begin) != ';' ? begin + 1 : end < 0 ? head.length() : end + 1;
-        }
-        return new Beginning(head.substring(begin));
+        return new Beginning(BLANKS_AND_COMMENTS.matcher(head).replaceFirst(""));
     }
 
     /// The first line; empty when there is none.

@@ -1,10 +1,12 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.io.TextFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.LineNumberReader;
 import java.io.RandomAccessFile;
-import java.io.Reader;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -22,11 +24,11 @@ public final class Histories {
     /// Enough for the first object of most files that write one on many lines.
     private static final int SNIFFED = 1 << 16;
 
-    /// The longest first line that is looked at.
-    private static final int MAX_SNIFFED = 1 << 24;
+    /// Enough for the title, the column names and the first row of a table.
+    private static final int SNIFFED_LINES = 6;
 
-    /// The byte order mark that some Windows editors write before UTF-8.
-    private static final char BYTE_ORDER_MARK = '\uFEFF';
+    /// The limit for the length of these lines.
+    private static final int MAX_SNIFFED = 1 << 24;
 
     private static final String JEPSEN_BINARY =
             "is Jepsen's own binary file: check the history.edn beside it, or make one in the directory of the test: lein run -m clojure.main -e"
@@ -165,8 +167,7 @@ public final class Histories {
             }
         });
         if (head.indexOf('\0') >= 0) {
-            throw new HistoryFormatException(
-                    "is binary, not a history: unpack it if it is compressed");
+            throw new HistoryFormatException(TextFiles.ZERO_BYTES);
         }
         Beginning beginning = Beginning.of(head);
 
@@ -211,20 +212,18 @@ public final class Histories {
         }
     }
 
-    /// The beginning of a file with at least the whole first line, however long its values are.
+    /// The beginning of a file with its whole first lines, however long their values are.
     static String rawHead(Path file) {
         StringBuilder head = new StringBuilder();
         char[] some = new char[1 << 13];
-        boolean line = false;
         try (PlainFile plain = PlainFile.of(file);
-                Reader in = reader(plain.path())) {
-            while (head.length() < (line ? SNIFFED : MAX_SNIFFED)) {
+                LineNumberReader in = new LineNumberReader(reader(plain.path()))) {
+            while (head.length() < (in.getLineNumber() >= SNIFFED_LINES ? SNIFFED : MAX_SNIFFED)) {
                 int read = in.read(some);
                 if (read < 0) {
                     break;
                 }
                 head.append(some, 0, read);
-                line |= head.indexOf("\n", head.length() - read) >= 0;
             }
             return head.toString();
         } catch (IOException e) {
@@ -239,28 +238,30 @@ public final class Histories {
             return text;
         }
         StringWriter objects = new StringWriter();
-        Formats.FOREIGN.writeRows(new BufferedReader(new StringReader(text)), header, objects);
+        try {
+            Formats.FOREIGN.writeRows(new BufferedReader(new StringReader(text)), header, objects);
+        } catch (HistoryFormatException e) {
+            // The text may end inside a quoted cell. Reading the whole file reports a real problem.
+            if (objects.toString().isBlank()) {
+                throw e;
+            }
+        }
         return objects.toString();
     }
 
     /// Opens a file in UTF-8 for a [HistoryFormat], behind its byte order mark.
     public static BufferedReader reader(Path file) throws IOException {
         // Unlike that of Files, it replaces what is malformed, as at the end of a cut file.
-        BufferedReader reader =
-                new BufferedReader(
-                        new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8));
-        reader.mark(1);
-        if (reader.read() != BYTE_ORDER_MARK) {
-            reader.reset();
-        }
-        return reader;
+        InputStream bytes = TextFiles.skipMark(Files.newInputStream(file));
+        return new BufferedReader(new InputStreamReader(bytes, StandardCharsets.UTF_8));
     }
 
     /// Whether the last line of a file is whole.
     public static boolean endsWithNewline(Path file) throws IOException {
         try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
             in.seek(Math.max(0, in.length() - 1));
-            return in.length() == 0 || in.read() == '\n';
+            int last = in.read();
+            return last < 0 || last == '\n' || last == '\r';
         }
     }
 }

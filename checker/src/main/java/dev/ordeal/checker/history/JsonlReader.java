@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import dev.ordeal.checker.history.HistoryLines.Line;
+import dev.ordeal.checker.io.TextFiles;
 import java.io.BufferedInputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
@@ -59,7 +60,7 @@ final class JsonlReader {
                 // An object that does not end is wrong on its own line, not where that was noticed.
                 long line = inside > 0 ? inside : json.currentLocation().getLineNr();
                 if (Histories.endsWithNewline(file)
-                        || line != PlainFile.line(file, Files.size(file))) {
+                        || line != TextFiles.findLine(file, Files.size(file))) {
                     String reason =
                             e instanceof JsonProcessingException syntax
                                     ? syntax.getOriginalMessage()

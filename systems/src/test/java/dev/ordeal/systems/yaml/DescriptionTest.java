@@ -375,7 +375,12 @@ final class DescriptionTest {
         Files.write(file, (GOOD + "# caf\u00e9\n").getBytes(ISO_8859_1));
         assertThatExceptionOfType(InvalidSystemException.class)
                 .isThrownBy(() -> Description.read(file))
-                .withMessage(file + ":11: this line is not valid UTF-8: save the file as UTF-8");
+                .withMessageStartingWith(
+                        file + ":11: this line is not in UTF-8 (byte 0xE9): convert");
+        Files.write(file, GOOD.getBytes(UTF_16LE));
+        assertThatExceptionOfType(InvalidSystemException.class)
+                .isThrownBy(() -> Description.read(file))
+                .withMessageContaining("UTF-16 without a byte order mark");
     }
 
     static List<Arguments> noYaml() {

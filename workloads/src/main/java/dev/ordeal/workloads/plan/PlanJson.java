@@ -29,6 +29,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import dev.ordeal.checker.io.TextFiles;
 import dev.ordeal.checker.reach.RequestedFault;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.NodeId;
@@ -553,7 +554,7 @@ public final class PlanJson {
 
     /// Parses a file as [#parse(String)] does, without holding its text in memory.
     public static ObjectNode parse(Path file) throws IOException {
-        try (BufferedReader text = Files.newBufferedReader(file)) {
+        try (BufferedReader text = TextFiles.open(Files.newInputStream(file))) {
             return parse(text);
         }
     }

@@ -129,7 +129,6 @@ final class PlanText {
     ///
     /// @throws JacksonException if the text is not JSON
     static ObjectNode read(BufferedReader text) throws IOException {
-        skipByteOrderMark(text);
         ObjectNode plan = JSON.createObjectNode();
         try (JsonParser json = JSON.createParser(text)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
@@ -149,13 +148,6 @@ final class PlanText {
             }
         }
         return plan;
-    }
-
-    private static void skipByteOrderMark(BufferedReader text) throws IOException {
-        text.mark(1);
-        if (text.read() != '\uFEFF') {
-            text.reset();
-        }
     }
 
     private static EmbeddedArrivals readArrivals(JsonParser json) throws IOException {

@@ -3,7 +3,9 @@ package dev.ordeal.workloads.cli.night;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.ordeal.checker.io.TextFiles;
 import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.site.ResultsSite;
@@ -133,7 +135,7 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
             if (judged.left() > 0) {
                 return judged.exitCode().number();
             }
-            String text = Files.readString(file);
+            String text = TextFiles.decode(DescriptionFiles.read(file));
             NightReport report = carryOut(suite, text, judged);
             Night night = report.night();
             writeShard(night, text);

@@ -214,7 +214,7 @@ final class CheckCommandTest {
                 "missing            | there is no such file or directory",
                 "nothing/           | holds neither a run (a directory with spec.json) nor a history",
                 "empty              | has no operations: there is nothing to check",
-                "binary             | is binary, not a history: unpack it if it is compressed",
+                "binary             | has zero bytes, so the file is binary, or UTF-16 without a byte order mark: save it as text in UTF-8",
                 "prose              | line 1: looks like no known format: name it with --format",
                 "twice              | line 2: process 0 invokes read while its read",
                 "longest            | line 1: a value is longer than 20,000,000 characters",

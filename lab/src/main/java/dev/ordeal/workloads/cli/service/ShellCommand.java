@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.cli.service;
 
+import dev.ordeal.checker.io.TextFiles;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.live.LiveCluster;
@@ -100,7 +101,7 @@ public final class ShellCommand implements Callable<Integer> {
                                 timeout,
                                 out)) {
             if (file != null) {
-                try (BufferedReader lines = Files.newBufferedReader(file)) {
+                try (BufferedReader lines = TextFiles.open(Files.newInputStream(file))) {
                     return script(session, lines, out);
                 }
             }

@@ -1,0 +1,5 @@
+/// How all modules read text and JSON. [dev.ordeal.checker.io.TextFiles] turns the bytes of a user's file into text.
+@NullMarked
+package dev.ordeal.checker.io;
+
+import org.jspecify.annotations.NullMarked;
