@@ -29,7 +29,6 @@
     <module>checker</module>
     <module>virtual</module>
     <module>node</module>
-    <module>support/formats</module>
     <module>nemesis</module>
     <module>applications</module>
     <module>systems</module>
@@ -41,7 +40,6 @@
     <module>lab</module>
     <module>support/proofs</module>
     <module>support/bom</module>
-    <module>bom</module>
   </modules>
 
   <properties>
@@ -49,8 +47,6 @@
     <!-- One timestamp for every archive entry: the same sources give the same jars. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>21</maven.compiler.release>
-    <!-- Builds that depend on one of these versions get the code of the most recent "mvn install". -->
-    <ordeal.formerVersions>0.1.0-SNAPSHOT 0.1.0 0.2.0 0.3.0 0.4.0 0.5.0</ordeal.formerVersions>
 
     <grpc.version>1.86.0</grpc.version>
     <!-- Newer versions of the generator do not resolve for Linux. gRPC runs the code of older ones. -->
@@ -669,41 +665,6 @@
                 <goals>
                   <goal>check</goal>
                 </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Installs each library under the versions in ordeal.formerVersions too. -->
-      <id>former-version</id>
-      <activation>
-        <file>
-          <exists>${basedir}/src/main/java</exists>
-        </file>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>former-versions</id>
-                <phase>install</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <ant antfile="${maven.multiModuleProjectDirectory}/.mvn/former-versions/build.xml" target="install-library">
-                      <property name="root.directory" location="${maven.multiModuleProjectDirectory}"/>
-                      <property name="module.pom" location="${basedir}/pom.xml"/>
-                      <property name="module.jar" location="${project.build.directory}/${project.build.finalName}.jar"/>
-                    </ant>
-                  </target>
-                </configuration>
               </execution>
             </executions>
           </plugin>

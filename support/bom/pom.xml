@@ -32,11 +32,6 @@
       </dependency>
       <dependency>
         <groupId>dev.ordeal</groupId>
-        <artifactId>ordeal-formats</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.ordeal</groupId>
         <artifactId>ordeal-virtual</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -95,28 +90,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
         <version>3.1.4</version>
-      </plugin>
-      <plugin>
-        <!-- Builds that import an earlier version get this one. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
-        <executions>
-          <execution>
-            <id>former-versions</id>
-            <phase>install</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <ant antfile="${maven.multiModuleProjectDirectory}/.mvn/former-versions/build.xml" target="install-bom">
-                  <property name="root.directory" location="${maven.multiModuleProjectDirectory}"/>
-                </ant>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

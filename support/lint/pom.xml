@@ -141,7 +141,6 @@
                 <root>${ordeal.testing}/java</root>
                 <root>${maven.multiModuleProjectDirectory}/checker/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/checker/src/test/java</root>
-                <root>${maven.multiModuleProjectDirectory}/support/formats/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/virtual/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/virtual/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/src/main/java</root>

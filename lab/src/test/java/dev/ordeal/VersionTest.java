@@ -32,27 +32,6 @@ final class VersionTest {
         assertThat(versions).hasSizeGreaterThan(20).containsOnly(versions.getFirst());
     }
 
-    /// The current version must not be listed, because its bill of materials would then import itself.
-    @Test
-    void everyEarlierReleaseIsAFormerVersion() throws IOException {
-        String current = findAll(VERSION.pattern(), "pom.xml").getFirst();
-        List<String> releases = new ArrayList<>(findAll("(?m)^## (\\d\\S+)$", "CHANGELOG.md"));
-        releases.remove(current);
-        String formerVersions = findAll("<ordeal.formerVersions>(.*)</", "pom.xml").getFirst();
-
-        assertThat(releases).contains("0.1.0");
-        assertThat(formerVersions.split(" ")).containsAll(releases).doesNotContain(current);
-    }
-
-    /// Returns the first group of each match in this file of the repository.
-    private static List<String> findAll(String pattern, String file) throws IOException {
-        return Pattern.compile(pattern)
-                .matcher(Files.readString(HOME.resolve(file)))
-                .results()
-                .map(match -> match.group(1))
-                .toList();
-    }
-
     private static List<Path> files() throws IOException {
         List<Path> files = new ArrayList<>();
         files.add(HOME.resolve("pom.xml"));
