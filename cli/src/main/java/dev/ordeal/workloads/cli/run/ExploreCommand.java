@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.cli.terminal.Choices;
+import dev.ordeal.workloads.cli.terminal.Durations;
 import dev.ordeal.workloads.cli.terminal.Interrupt;
 import dev.ordeal.workloads.cli.terminal.MasterOption;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -216,6 +218,15 @@ public final class ExploreCommand extends OrdealCommand {
                         ? Math.clamp(ofSearch.toSeconds() / 2, 30, 600)
                         : Math.clamp(ofSearch.toSeconds() / 4, 30, 120);
         return shrink == null ? Duration.ofSeconds(seconds) : shrink;
+    }
+
+    /// Parses the arguments of `ordeal explore`, without running that command.
+    public static ExploreCommand parse(String... arguments) {
+        ExploreCommand explore = new ExploreCommand();
+        new CommandLine(explore)
+                .registerConverter(Duration.class, new Durations())
+                .parseArgs(arguments);
+        return explore;
     }
 
     /// What the options let a search draw.

@@ -15,7 +15,6 @@ import picocli.CommandLine.Command;
             RestartBench.class,
             StartBench.class,
             JudgeBench.class,
-            UndecidedBench.class,
             SimBench.class,
             VirtualBench.class,
             ExploreBench.class,

@@ -4,7 +4,6 @@ import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.cli.run.ExploreCommand;
 import dev.ordeal.workloads.cli.terminal.Choices;
-import dev.ordeal.workloads.cli.terminal.Durations;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.Table;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
@@ -13,7 +12,6 @@ import dev.ordeal.workloads.session.ProcessorTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -22,7 +20,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -138,7 +135,8 @@ final class ExploreBench extends OrdealCommand {
                 BenchmarkProgram program = entry.getValue();
                 Path description = program.describe(bug.substring(bug.indexOf('/') + 1), work);
                 ExploreCommand explore =
-                        parseExplore(program.workload(), "--system", description.toString());
+                        ExploreCommand.parse(
+                                program.workload(), "--system", description.toString());
                 List<Integer> tries = new ArrayList<>();
                 List<Long> syscalls = new ArrayList<>();
                 List<String> seconds = new ArrayList<>();
@@ -170,14 +168,5 @@ final class ExploreBench extends OrdealCommand {
         out().println("machine: " + Machine.description());
         table.print(out(), markdown);
         return counts;
-    }
-
-    /// Parses the arguments of `ordeal explore`, without running that command.
-    static ExploreCommand parseExplore(String... arguments) {
-        ExploreCommand explore = new ExploreCommand();
-        new CommandLine(explore)
-                .registerConverter(Duration.class, new Durations())
-                .parseArgs(arguments);
-        return explore;
     }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.cli.bench;
 
 import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.workloads.cli.run.ExploreCommand;
 import dev.ordeal.workloads.cli.run.RunCommand;
 import dev.ordeal.workloads.cli.terminal.Durations;
 import dev.ordeal.workloads.cli.terminal.Table;
@@ -90,7 +91,7 @@ final class VirtualBench implements Callable<Integer> {
 
     private Table measureTries() {
         WrongArgument.when(tries < 1, "--tries must be at least 1");
-        Space space = ExploreBench.parseExplore(unmatched.toArray(String[]::new)).space(searchSeed);
+        Space space = ExploreCommand.parse(unmatched.toArray(String[]::new)).space(searchSeed);
         LinuxCluster.requireMachine();
         List<Cost> costs = TryCosts.measure(space, tries);
         Table table =
