@@ -77,7 +77,13 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
 
     /// Whether it says that the history is linearizable, or is not.
     public boolean isAboutLinearizability() {
-        return LinearizableCheck.isName(check);
+        return check.startsWith(LinearizableCheck.PREFIX);
+    }
+
+    /// Whether it has found only failures of nodes after which these kept running.
+    boolean hasOnlyLoggedFailures() {
+        return check.equals(NodeFailures.NAME)
+                && rules().stream().map(Rule::name).toList().equals(List.of(NodeFailures.REPORTED));
     }
 
     /// Whether it compares the logs that the nodes applied.

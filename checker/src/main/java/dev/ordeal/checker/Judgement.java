@@ -38,7 +38,7 @@ public record Judgement(List<Finding> findings) {
     }
 
     private Stream<Finding> ranked() {
-        return findings.stream().sorted(Comparator.comparing(NodeFailures::isOnlyLogged));
+        return findings.stream().sorted(Comparator.comparing(Finding::hasOnlyLoggedFailures));
     }
 
     /// Whether a node has ended by itself, without an excuse.
@@ -47,7 +47,7 @@ public record Judgement(List<Finding> findings) {
         return violated().stream()
                 .anyMatch(finding ->
                         finding.check().equals(NodeFailures.NAME)
-                                && !NodeFailures.isOnlyLogged(finding));
+                                && !finding.hasOnlyLoggedFailures());
     }
 
     /// For each entry of `--faults`, the number of strikes that counted; empty if the record does not have the entries.

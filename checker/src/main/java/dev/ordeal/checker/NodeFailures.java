@@ -80,12 +80,6 @@ final class NodeFailures {
         return failed.hasEnded() ? ENDED : REPORTED;
     }
 
-    /// Whether this check has found only failures after which the nodes kept running.
-    static boolean isOnlyLogged(Finding finding) {
-        return finding.check().equals(NAME)
-                && finding.rules().stream().map(Rule::name).toList().equals(List.of(REPORTED));
-    }
-
     private static String routineExits(History history) {
         Map<String, Integer> restarts = new TreeMap<>();
         Set<String> completed = new TreeSet<>();

@@ -143,7 +143,7 @@ final class BriefReport {
                         : violation.named.operations();
         List<Integer> operations =
                 hasLanes
-                        ? PageData.first(candidates.reversed(), MAX_OPERATIONS).reversed()
+                        ? Lists.first(candidates.reversed(), MAX_OPERATIONS).reversed()
                         : violation.named.operations(MAX_OPERATIONS);
         int skipped = candidates.size() - operations.size();
         List<NodeFact> facts =
@@ -166,7 +166,7 @@ final class BriefReport {
         }
         // What the headline names is shown even if there is no room.
         int needed = hasLanes ? 1 : operations.size() + MIN_FACTS;
-        List<String> lines = new ArrayList<>(PageData.first(rows, Math.max(needed, maxLines - 1)));
+        List<String> lines = new ArrayList<>(Lists.first(rows, Math.max(needed, maxLines - 1)));
         int more = skipped + rows.size() - lines.size();
         lines.addFirst(
                 "Evidence (%s)%s"

@@ -95,8 +95,7 @@ final class BugReport {
         if (run.hasReplicas()) {
             addBlock(
                     "The nodes recorded:",
-                    TextReport.rows(
-                            run, List.of(), PageData.first(violation.ownFacts(), MAX_FACTS)));
+                    TextReport.rows(run, List.of(), Lists.first(violation.ownFacts(), MAX_FACTS)));
         }
         SerialColumns.allOf(run.judgement()).stream()
                 .limit(1)

@@ -149,7 +149,7 @@ record Conflict(ServiceCall read, ServiceCall write, List<Cell> seen, List<Cell>
 
     private String inWords(List<Cell> cells) {
         return Descriptions.cut(
-                RowValues.inWords(PageData.first(cells, MAX_COLUMNS), " = ", write.request()),
+                RowValues.inWords(Lists.first(cells, MAX_COLUMNS), " = ", write.request()),
                 MAX_TEXT);
     }
 }

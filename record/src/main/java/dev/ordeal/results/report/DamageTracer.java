@@ -120,7 +120,7 @@ final class DamageTracer {
     private Optional<Damage> ofRows() {
         Evidence evidence = violation.evidence();
         boolean isDuplicate = evidence.kind().equals("duplicate");
-        List<JsonNode> rows = PageData.first(RowTable.rowsOf(evidence), isDuplicate ? 2 : 1);
+        List<JsonNode> rows = Lists.first(RowTable.rowsOf(evidence), isDuplicate ? 2 : 1);
         List<RowValues> values = rows.stream().map(RowValues::of).toList();
         List<ServiceCall> writes =
                 values.stream()

@@ -115,7 +115,7 @@ record LogComparison(String caption, List<String> heads, List<Row> rows) {
             table.add(
                     texts("", row, cell -> "  " + new Cell("", cell.term, cell.client).inWords()));
         }
-        return Stream.concat(Stream.of(caption), TextReport.aligned("  ", table).stream()).toList();
+        return Stream.concat(Stream.of(caption), TextTable.align("  ", table).stream()).toList();
     }
 
     private static String label(Row row) {

@@ -46,7 +46,7 @@ record LogExcerpt(List<Row> rows) {
     }
 
     private static List<String> aligned(List<Row> rows, int maxText) {
-        return TextReport.aligned(
+        return TextTable.align(
                 "  ",
                 rows.stream()
                         .map(row ->

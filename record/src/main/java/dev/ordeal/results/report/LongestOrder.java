@@ -102,7 +102,7 @@ record LongestOrder(String sentence, List<Step> steps, List<String> reasons) {
                         + Plural.of(furthest.order().length, "operation")
                         + ".",
                 List.of(),
-                PageData.first(furthest.stuck(), MAX_REASONS));
+                Lists.first(furthest.stuck(), MAX_REASONS));
     }
 
     private LongestOrder mentioningEarlierViolation(KeyResult key) {

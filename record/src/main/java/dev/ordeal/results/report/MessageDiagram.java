@@ -170,7 +170,7 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
         }
         run.timeline.failures().forEach(it -> marks.add(new Mark(it.atNanos(), it.words())));
         marks.removeIf(mark -> mark.atNanos < from || mark.atNanos > to);
-        for (Operation operation : PageData.first(violation.withWriters(), MAX_MARKED_OPERATIONS)) {
+        for (Operation operation : Lists.first(violation.withWriters(), MAX_MARKED_OPERATIONS)) {
             String name = "#" + operation.index();
             String node = operation.node() == null ? "" : " at " + operation.node();
             String what = Descriptions.what(operation);

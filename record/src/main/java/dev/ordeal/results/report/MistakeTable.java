@@ -76,7 +76,7 @@ record MistakeTable(List<Row> rows) {
     }
 
     List<String> lines() {
-        return TextReport.aligned(
+        return TextTable.align(
                 "  ",
                 rows.stream()
                         .map(row -> List.of(row.sign + " " + row.mistake, row.result))

@@ -110,7 +110,7 @@ record NodeReport(List<Row> states, List<String> entries, LogExcerpt excerpt) {
         Set<String> nodes = new HashSet<>();
         return lines(
                 states.reversed().stream().filter(row -> nodes.add(row.node)).toList().reversed(),
-                PageData.first(entries.reversed(), 1));
+                Lists.first(entries.reversed(), 1));
     }
 
     private static List<String> lines(List<Row> rows, List<String> sentences) {
@@ -123,8 +123,7 @@ record NodeReport(List<Row> states, List<String> entries, LogExcerpt excerpt) {
                                         row.state))
                         .toList();
         return Stream.concat(
-                        TextReport.aligned("  ", table).stream(),
-                        sentences.stream().map("  "::concat))
+                        TextTable.align("  ", table).stream(), sentences.stream().map("  "::concat))
                 .toList();
     }
 }

@@ -177,7 +177,9 @@ final class PageData {
         shown.put("moot", Findings.isMoot(finding, run.judgement()));
         shown.put(
                 "evidence",
-                first(pieces, MAX_EVIDENCE).stream().map(piece -> shown(finding, piece)).toList());
+                Lists.first(pieces, MAX_EVIDENCE).stream()
+                        .map(piece -> shown(finding, piece))
+                        .toList());
         shown.put("evidenceLeftOut", Math.max(0, pieces.size() - MAX_EVIDENCE));
         return shown;
     }
@@ -185,7 +187,7 @@ final class PageData {
     private Map<String, Object> shown(Finding finding, Evidence piece) {
         List<Integer> operations = Findings.shown(history, finding, piece, MAX_EVIDENCE_OPERATIONS);
         int leftOut = Math.max(0, piece.operations().size() - operations.size());
-        List<UnknownOutcome> unknown = first(piece.unknownOutcomes(), MAX_FACTS);
+        List<UnknownOutcome> unknown = Lists.first(piece.unknownOutcomes(), MAX_FACTS);
         Map<String, Object> shown = new LinkedHashMap<>();
         shown.put("kind", piece.kind());
         shown.put("rule", piece.rule());
@@ -206,17 +208,13 @@ final class PageData {
         shown.put(
                 "arrows",
                 piece.steps().isEmpty() ? EvidenceGraph.arrows(history, operations) : List.of());
-        shown.put("facts", first(piece.nodeFacts(), MAX_FACTS));
+        shown.put("facts", Lists.first(piece.nodeFacts(), MAX_FACTS));
         shown.put(
                 "factTimes",
-                first(piece.nodeFacts(), MAX_FACTS).stream().map(run::timeOf).toList());
+                Lists.first(piece.nodeFacts(), MAX_FACTS).stream().map(run::timeOf).toList());
         shown.put("unknownOutcomes", unknown.stream().map(UnknownOutcome::sentence).toList());
         shown.put("factsLeftOut", Math.max(0, piece.nodeFacts().size() - MAX_FACTS));
         return shown;
-    }
-
-    static <T> List<T> first(List<T> all, int most) {
-        return all.subList(0, Math.min(all.size(), most));
     }
 
     private int string(@Nullable String text) {
@@ -273,7 +271,7 @@ final class PageData {
         }
         TreeSet<Integer> core = new TreeSet<>();
         for (Finding finding : judgement.findings()) {
-            for (Evidence piece : first(Findings.evidence(finding), MAX_EVIDENCE)) {
+            for (Evidence piece : Lists.first(Findings.evidence(finding), MAX_EVIDENCE)) {
                 core.addAll(Findings.shown(history, finding, piece, MAX_EVIDENCE_OPERATIONS));
             }
         }

@@ -255,7 +255,7 @@ final class Proof {
                 .filter(call ->
                         call.operation() == first.index()
                                 || (call.operation() < 0 && mayServeFirstRequest(call)))
-                .filter(call -> TriggerEvent.of(point.event()).matches(call, window.nodes()))
+                .filter(call -> call.matches(TriggerEvent.of(point.event()), window.nodes()))
                 .skip(Math.max(0, point.nth() - 1))
                 .findFirst()
                 // After a crash, it would be a call of the restart or of a retry.

@@ -203,8 +203,7 @@ final class ReportSections {
 
     private static Optional<?> faults(ReportedRun run) {
         List<Node> nodes = new ArrayList<>();
-        run.lives.forEach(
-                it -> nodes.add(new Node(it.node(), PageData.first(it.spans(), MAX_SPANS))));
+        run.lives.forEach(it -> nodes.add(new Node(it.node(), Lists.first(it.spans(), MAX_SPANS))));
         Timeline it = run.timeline;
         Map<String, Object> shown = new TreeMap<>(Map.of("nodes", nodes, "phases", it.phases()));
         shown.put(

@@ -28,7 +28,7 @@ record RowTable(List<String> columns, List<List<String>> rows, int more) {
                 .map(episode -> episode.anomaly().contradiction())
                 .flatMap(contradiction ->
                         of(contradiction.elements(), contradiction.elements().size()))
-                .or(() -> of(FindingCard.evidence(run)));
+                .or(() -> of(run.violation().orElseThrow().evidence()));
     }
 
     static Optional<RowTable> of(Evidence evidence) {
@@ -73,7 +73,7 @@ record RowTable(List<String> columns, List<List<String>> rows, int more) {
     List<String> lines() {
         List<String> lines =
                 new ArrayList<>(
-                        TextReport.aligned(
+                        TextTable.align(
                                 "    ", Stream.concat(Stream.of(columns), rows.stream()).toList()));
         if (more > 0) {
             lines.add(lines.removeLast() + "  (and " + more + " more)");

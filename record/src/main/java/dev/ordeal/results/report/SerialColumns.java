@@ -56,7 +56,7 @@ record SerialColumns(String caption, List<String> heads, List<List<String>> rows
     /// For a terminal, with at most so many fields.
     List<String> lines(int maxRows) {
         List<List<String>> table = new ArrayList<>(List.of(heads));
-        for (List<String> row : PageData.first(rows, maxRows)) {
+        for (List<String> row : Lists.first(rows, maxRows)) {
             table.add(
                     prepend(
                             row.getFirst(),
@@ -66,7 +66,7 @@ record SerialColumns(String caption, List<String> heads, List<List<String>> rows
                                     .toList()));
         }
         List<String> lines = new ArrayList<>(List.of("  " + caption));
-        lines.addAll(TextReport.aligned("    ", table));
+        lines.addAll(TextTable.align("    ", table));
         if (rows.size() > maxRows) {
             lines.add("    and " + Plural.of(rows.size() - maxRows, "more field"));
         }

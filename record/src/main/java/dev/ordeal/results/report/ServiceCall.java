@@ -160,4 +160,14 @@ record ServiceCall(
                 && to().equals(earlier.to())
                 && request.equals(earlier.request);
     }
+
+    /// Whether this call is the event of a trigger, on one of these nodes.
+    boolean matches(TriggerEvent trigger, List<String> nodes) {
+        if (trigger.isReply()) {
+            return trigger.isReplyTo(name()) && nodes.contains(to());
+        }
+        return nodes.contains(from())
+                && (trigger.isSendingOf(name())
+                        || (isToDisk() && DiskCalls.isEvent(this, trigger.event())));
+    }
 }

@@ -12,7 +12,6 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
-import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.FaultSkipped;
 import dev.ordeal.checker.history.Operation;
@@ -132,7 +131,7 @@ public final class TextReport {
         String sentence = finding.verdict().sentence();
         report.text.append(sentence);
         List<Evidence> pieces = Findings.evidence(finding);
-        for (Evidence piece : PageData.first(pieces, MAX_EVIDENCE_OF_FINDING)) {
+        for (Evidence piece : Lists.first(pieces, MAX_EVIDENCE_OF_FINDING)) {
             report.text.append("\n\n");
             report.evidence("", finding, piece, sentence);
         }
@@ -150,12 +149,6 @@ public final class TextReport {
         TextReport report = new TextReport(run);
         report.table("  ", operations.stream().map(history::operation).map(report::row).toList());
         report.table("  ", report.rows(facts));
-        return report.print().lines().toList();
-    }
-
-    static List<String> aligned(String indent, List<List<String>> rows) {
-        TextReport report = new TextReport(Histories.empty());
-        report.table(indent, rows);
         return report.print().lines().toList();
     }
 
@@ -196,7 +189,7 @@ public final class TextReport {
         int number = 0;
         for (Finding finding : Findings.withEvidence(judgement)) {
             List<List<Evidence>> groups = similar(Findings.evidence(finding));
-            for (List<Evidence> group : PageData.first(groups, MAX_EVIDENCE)) {
+            for (List<Evidence> group : Lists.first(groups, MAX_EVIDENCE)) {
                 boolean violated = finding.verdict() instanceof Verdict.Violated;
                 String title = violated ? "Evidence " + ++number : "How far it got";
                 line("\n" + title + " (" + finding.check() + ")");
@@ -262,7 +255,7 @@ public final class TextReport {
                         .toList());
         more(deeper, piece.operations().size() - shown.size(), "operation", "");
         writers.apply(piece).forEach(writer -> line(deeper + Printable.line(writer)));
-        table(deeper, rows(PageData.first(piece.nodeFacts(), MAX_FACTS)));
+        table(deeper, rows(Lists.first(piece.nodeFacts(), MAX_FACTS)));
         more(deeper, piece.nodeFacts().size() - MAX_FACTS, "record", "");
         if (!piece.unknownOutcomes().isEmpty()) {
             line(deeper + "The nodes' records of operations without a response:");
@@ -454,22 +447,6 @@ public final class TextReport {
     }
 
     private void table(String indent, List<List<String>> rows) {
-        List<List<String>> lines =
-                rows.stream().map(row -> row.stream().map(Printable::line).toList()).toList();
-        int[] widths = new int[rows.isEmpty() ? 0 : rows.getFirst().size()];
-        for (List<String> row : lines) {
-            for (int i = 0; i < widths.length; i++) {
-                widths[i] = Math.max(widths[i], row.get(i).length());
-            }
-        }
-        for (List<String> row : lines) {
-            StringBuilder line = new StringBuilder(indent);
-            for (int i = 0; i < widths.length; i++) {
-                if (widths[i] > 0) {
-                    line.append(row.get(i)).append(" ".repeat(widths[i] - row.get(i).length() + 2));
-                }
-            }
-            line(line.toString().stripTrailing());
-        }
+        TextTable.align(indent, rows).forEach(this::line);
     }
 }

@@ -304,7 +304,7 @@ record Timeline(
                 record == null ? null : record.impact().clock(),
                 hit.isEmpty() ? impaired : hit,
                 effective,
-                PageData.first(evidence, MAX_PROBES),
+                Lists.first(evidence, MAX_PROBES),
                 skipped);
     }
 

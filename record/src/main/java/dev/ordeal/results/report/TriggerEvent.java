@@ -1,6 +1,5 @@
 package dev.ordeal.results.report;
 
-import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -76,17 +75,15 @@ record TriggerEvent(String timing, String event) {
         return Descriptions.code(event.startsWith(CALL) ? event.substring(CALL.length()) : event);
     }
 
-    /// Whether a recorded call is this event on one of these nodes.
-    boolean matches(ServiceCall call, List<String> nodes) {
-        if (event.startsWith(REPLY)) {
-            return event.equals(REPLY + call.name()) && nodes.contains(call.to());
-        }
+    /// Whether this event is the response to the call with this name.
+    boolean isReplyTo(String call) {
+        return event.equals(REPLY + call);
+    }
+
+    /// Whether this event is the sending of the call with this name.
+    boolean isSendingOf(String call) {
         Matcher text = TEXT_MESSAGE.matcher(event);
-        return nodes.contains(call.from())
-                && (event.equals(CALL + call.name())
-                        || (call.isToDisk() && DiskCalls.isEvent(call, event))
-                        || (text.matches()
-                                && text.group(1).equals("to")
-                                && text.group(2).equals(call.name())));
+        return event.equals(CALL + call)
+                || (text.matches() && text.group(1).equals("to") && text.group(2).equals(call));
     }
 }
