@@ -14,18 +14,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Makes the finding about the run itself: whether it has [tested enough][Sufficiency], with its figures and warnings.
-final class Assumptions {
-    static final String NAME = "assumptions";
+public final class Assumptions {
+    public static final String NAME = "assumptions";
 
     // The figures that Judgement reads.
-    static final String COUNTED = "counted";
-    static final String MISTAKES = "mistakes";
-    static final String GAPS = "gaps";
-    static final String STOPPED_EARLY = "stoppedEarly";
-    static final String PLANNED_STRIKES = "planned";
-    static final String TRIED_STRIKES = "strikes";
-    static final String PLANNED_OPERATIONS = "arrivals";
-    static final String MISSED_OPERATIONS = "missedArrivals";
+    public static final String COUNTED = "counted";
+    public static final String MISTAKES = "mistakes";
+    public static final String GAPS = "gaps";
+    public static final String STOPPED_EARLY = "stoppedEarly";
+    public static final String PLANNED_STRIKES = "planned";
+    public static final String TRIED_STRIKES = "strikes";
+    public static final String PLANNED_OPERATIONS = "arrivals";
+    public static final String MISSED_OPERATIONS = "missedArrivals";
 
     private final RunRecord run;
     private final History history;
@@ -41,7 +41,7 @@ final class Assumptions {
         load = history.nemesis(LoadEnded.class).findFirst();
     }
 
-    static Finding check(RunRecord run) {
+    public static Finding check(RunRecord run) {
         Finding finding =
                 Sufficiency.of(run)
                         .map(rule -> new Assumptions(run, rule.operations()).describe(rule))

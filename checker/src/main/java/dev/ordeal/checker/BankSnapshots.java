@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 
 /// A bank under snapshot isolation, as Jepsen judges it: a read may be old, but it has every account and the same total. The total is
 /// that of the initial balances and the writes, or else that of the first read.
-final class BankSnapshots extends DataRules {
+public final class BankSnapshots extends DataRules {
     static final String PREFIX = "snapshot-isolation ";
 
     private static final String OVERDRAFT = "; --model overdraft-bank allows negative balances";
@@ -26,13 +26,13 @@ final class BankSnapshots extends DataRules {
     private final Bank bank;
     private int reads;
 
-    BankSnapshots(Bank bank, History history, Budget budget) {
+    public BankSnapshots(Bank bank, History history, Budget budget) {
         super(PREFIX + bank.name(), history, budget);
         this.bank = bank;
     }
 
     /// The bank of a check such as `snapshot-isolation bank from [5, 5]`.
-    static Optional<Bank> bank(String check) {
+    public static Optional<Bank> bank(String check) {
         return Optional.of(check)
                 .filter(name -> name.startsWith(PREFIX))
                 .flatMap(name -> Models.named(name.substring(PREFIX.length())))
@@ -55,7 +55,7 @@ final class BankSnapshots extends DataRules {
     }
 
     @Override
-    Finding check() {
+    public Finding check() {
         Map<Integer, List<Integer>> banks = new LinkedHashMap<>();
         for (int i = 0; i < history.size(); i++) {
             if (!Set.of("write", "transfer", "read").contains(history.f(i))) {

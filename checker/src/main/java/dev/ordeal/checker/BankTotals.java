@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Transfers between accounts neither create nor lose money: every read of all accounts shows the initial total, and no balance is
 /// negative. O(operations).
-final class BankTotals extends DataRules {
-    static final String NAME = "bank";
+public final class BankTotals extends DataRules {
+    public static final String NAME = "bank";
 
-    BankTotals(History history, Budget budget) {
+    public BankTotals(History history, Budget budget) {
         super(NAME, history, budget);
     }
 
     @Override
-    Finding check() {
+    public Finding check() {
         // For each bank, the first acknowledged write.
         Map<Integer, Integer> opened = new HashMap<>();
         Map<Integer, Long> totals = new HashMap<>();

@@ -16,16 +16,16 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Finds checks by their names: ours, then those of other jars. Add a new check as a line here. For one record.
-final class Checks {
+public final class Checks {
     private final String engine;
     private final Map<List<Object>, Finding> linearizable = new HashMap<>();
     private @Nullable ClusterFacts facts;
 
-    Checks(String engine) {
+    public Checks(String engine) {
         this.engine = engine;
     }
 
-    Optional<Check> named(String name) {
+    public Optional<Check> named(String name) {
         return switch (name) {
             case QueueDelivery.NAME, QueueDelivery.AT_LEAST_ONCE ->
                     data(name, (history, budget) -> new QueueDelivery(name, history, budget));
@@ -111,7 +111,7 @@ final class Checks {
     }
 
     /// The finding of a check, unless the answers prove nothing or have another meaning.
-    static Finding ofClients(Check check, Vocabulary words, RunRecord run, Bounds bounds) {
+    public static Finding ofClients(Check check, Vocabulary words, RunRecord run, Bounds bounds) {
         return new DoubtfulAnswers(
                         run.history(),
                         words,
@@ -128,7 +128,7 @@ final class Checks {
     }
 
     /// The committed log of the record, computed once for all checks.
-    Committed committed(RunRecord record) {
+    public Committed committed(RunRecord record) {
         return facts(record).log();
     }
 

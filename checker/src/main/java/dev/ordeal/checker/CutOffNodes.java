@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /// Nodes that a partition had cut off from the majority, and that still answered clients. That is no violation by itself: a system may promise
 /// only old values there. It is the headline of a violation whose evidence has such an answer, because it says where to look.
-final class CutOffNodes {
+public final class CutOffNodes {
     /// @param untilNanos [Long#MAX_VALUE] if it lasted to the end
     private record Isolation(String node, long sinceNanos, long untilNanos) {
         boolean contains(Operation operation) {
@@ -57,7 +57,7 @@ final class CutOffNodes {
     }
 
     /// Puts such a node before the sentence of each violation that it is a part of.
-    static List<Finding> named(List<Finding> findings, History history) {
+    public static List<Finding> named(List<Finding> findings, History history) {
         boolean cut =
                 history.nemesis().stream()
                         .anyMatch(event ->

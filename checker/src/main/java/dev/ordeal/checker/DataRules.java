@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /// Rules for the data that clients saw. Collects those that were broken, and the reasons why it is uncertain that none was.
 @SuppressWarnings("AnnotateFormatMethod") // the annotation would need a library
-abstract class DataRules {
+public abstract class DataRules {
     final History history;
     final Budget budget;
     private final String name;
@@ -26,7 +26,7 @@ abstract class DataRules {
         this.breaches = new Breaches(history);
     }
 
-    abstract Finding check();
+    public abstract Finding check();
 
     final Object the(int operation) {
         return breaches.the(operation);

@@ -78,7 +78,7 @@ public record Details(
     }
 
     /// The details of a check in which one engine decided the whole history.
-    static Details of(
+    public static Details of(
             @Nullable String model, String engine, Duration time, Map<String, Object> figures) {
         return new Details(model, new TreeMap<>(Map.of(engine, 1)), time, List.of(), figures);
     }

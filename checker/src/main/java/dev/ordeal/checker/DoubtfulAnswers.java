@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 ///
 /// @param check judges the same record with another history
 /// @param isTrial whether the history is that of such an option, so that only its verdict matters
-record DoubtfulAnswers(
+public record DoubtfulAnswers(
         History history,
         Vocabulary words,
         BiFunction<History, Bounds, Finding> check,
@@ -32,7 +32,7 @@ record DoubtfulAnswers(
     private static final String NO_VIOLATION = " there is no violation";
     private static final String NOT_DECIDED = " it was not decided";
 
-    Finding judge() {
+    public Finding judge() {
         Finding finding = Observations.require(limit(check.apply(history, bounds)), history, words);
         return isTrial ? finding : UnreadRequests.limit(finding, history);
     }

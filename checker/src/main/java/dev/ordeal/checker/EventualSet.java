@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
 ///
 /// An element is *known* when its add is acknowledged, or when a read that contains it returns. If a read that begins later lacks
 /// the element, it is *lost* if no later read has it, and *stale* otherwise. Reads are ordered by their invocations.
-final class EventualSet extends DataRules {
-    static final String NAME = "set-full";
+public final class EventualSet extends DataRules {
+    public static final String NAME = "set-full";
 
     /// What readers of histories must know.
     static final Vocabulary WORDS =
@@ -39,7 +39,7 @@ final class EventualSet extends DataRules {
     /// In the order of their invocations.
     private final List<Integer> reads = new ArrayList<>();
 
-    EventualSet(History history, Budget budget) {
+    public EventualSet(History history, Budget budget) {
         super(NAME, history, budget);
     }
 
@@ -59,7 +59,7 @@ final class EventualSet extends DataRules {
     }
 
     @Override
-    Finding check() {
+    public Finding check() {
         for (int i = 0; i < history.size(); i++) {
             budget.step();
             switch (history.f(i)) {

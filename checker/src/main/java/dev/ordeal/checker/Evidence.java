@@ -94,7 +94,7 @@ public record Evidence(
                 kind, sentence, operations, nodeFacts, outcomes, steps, site, rows, rule, atNanos);
     }
 
-    Evidence at(@Nullable FailureSite other) {
+    public Evidence at(@Nullable FailureSite other) {
         return new Evidence(
                 kind,
                 sentence,
@@ -138,7 +138,7 @@ public record Evidence(
                 atNanos);
     }
 
-    Evidence breaking(String name) {
+    public Evidence breaking(String name) {
         return new Evidence(
                 kind,
                 sentence,
@@ -152,7 +152,7 @@ public record Evidence(
                 atNanos);
     }
 
-    Evidence seenAt(long nanos) {
+    public Evidence seenAt(long nanos) {
         return new Evidence(
                 kind,
                 sentence,

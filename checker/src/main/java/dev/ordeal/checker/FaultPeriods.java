@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// When the faults of a run were in force, and when they left even a correct system unable to answer.
-final class FaultPeriods {
+public final class FaultPeriods {
     /// The kinds of fault that leave their nodes running and connected.
     private static final Set<String> MILD =
             Set.of(
@@ -25,13 +25,13 @@ final class FaultPeriods {
                     "chore");
 
     /// @param toNanos the end of the history if it was never lifted
-    record Period(FaultInjected fault, long toNanos) {
-        long fromNanos() {
+    public record Period(FaultInjected fault, long toNanos) {
+        public long fromNanos() {
             return fault.timeNanos();
         }
 
         /// Whether it takes nodes or links away, so that the system may need a failover.
-        boolean disrupts() {
+        public boolean disrupts() {
             return !MILD.contains(fault.fault().kind());
         }
     }
@@ -41,7 +41,7 @@ final class FaultPeriods {
     private final Set<String> nodesOfClients = new HashSet<>();
     private final boolean areReplicas;
 
-    FaultPeriods(History history) {
+    public FaultPeriods(History history) {
         List<FaultInjected> inForce = new ArrayList<>();
         for (NemesisEvent event : history.nemesis()) {
             if (event instanceof FaultInjected injected) {
@@ -71,14 +71,14 @@ final class FaultPeriods {
     }
 
     /// The faults that were in force at some moment of this time.
-    List<Period> during(long fromNanos, long toNanos) {
+    public List<Period> during(long fromNanos, long toNanos) {
         return periods.stream()
                 .filter(period -> period.fromNanos() <= toNanos && fromNanos < period.toNanos)
                 .toList();
     }
 
     /// The part of this time in which the system could have answered.
-    long availableNanos(long fromNanos, long toNanos) {
+    public long availableNanos(long fromNanos, long toNanos) {
         TreeSet<Long> changes = new TreeSet<>(Set.of(toNanos));
         during(fromNanos, toNanos)
                 .forEach(period -> changes.addAll(List.of(period.fromNanos(), period.toNanos)));

@@ -32,7 +32,7 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
     }
 
     /// A finding that is violated with evidence, otherwise undecided if anything is open, otherwise valid.
-    static Finding of(
+    public static Finding of(
             String check,
             List<Evidence> evidence,
             Collection<String> open,
@@ -49,7 +49,7 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
         return new Finding(check, verdict, rules, figures).comparing(compared);
     }
 
-    static Finding undecided(String check, String why) {
+    public static Finding undecided(String check, String why) {
         return new Finding(check, new Verdict.Undecided(why), Map.of());
     }
 
@@ -135,15 +135,15 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
         return new Finding(check, verdict, rules, details.withFigure(name, value));
     }
 
-    Finding with(Verdict other) {
+    public Finding with(Verdict other) {
         return new Finding(check, other, rules, details.withReason(null));
     }
 
-    Finding because(UndecidedReason reason) {
+    public Finding because(UndecidedReason reason) {
         return new Finding(check, verdict, rules, details.withReason(reason));
     }
 
-    boolean isViolated() {
+    public boolean isViolated() {
         return verdict instanceof Verdict.Violated;
     }
 }

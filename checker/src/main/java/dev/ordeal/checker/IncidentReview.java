@@ -18,24 +18,24 @@ import java.util.stream.Stream;
 /// |---|---|
 /// | one that may crash nodes | whatever was observed after it began |
 /// | a suspension of Ordeal | a lock that went wrong after it began, since its lease may have expired; missing progress, if it lasted beyond the load |
-final class IncidentReview {
+public final class IncidentReview {
     /// The figures of the assumptions that [Judgement] reads.
-    static final String INCIDENTS = "incidents";
+    public static final String INCIDENTS = "incidents";
 
-    static final String SLOWDOWN = "slowdown";
+    public static final String SLOWDOWN = "slowdown";
 
     private static final Set<String> LEASED_OPERATIONS = Set.of("acquire", "release");
 
     private final History history;
     private final List<Incident> incidents;
 
-    IncidentReview(History history) {
+    public IncidentReview(History history) {
         this.history = history;
         this.incidents = Incident.allIn(history);
     }
 
     /// Returns the finding without the evidence that an incident explains.
-    Finding review(Finding finding) {
+    public Finding review(Finding finding) {
         if (!finding.isAboutAPromise()) {
             return noteEnvironment(finding);
         }

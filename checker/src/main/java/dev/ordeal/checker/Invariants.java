@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /// Reports the rules that an observer of the running nodes saw broken.
-final class Invariants {
-    static final String NAME = "invariants";
+public final class Invariants {
+    public static final String NAME = "invariants";
 
     private Invariants() {}
 
-    static Finding check(History history) {
+    public static Finding check(History history) {
         Predicate<String> selected = rule -> !rule.equals(RepeatedAnswers.RULE);
         Compared compared = Compared.of(history.size(), Unit.OPERATION);
         return check(

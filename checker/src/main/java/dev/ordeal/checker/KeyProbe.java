@@ -27,7 +27,7 @@ public record KeyProbe(
         return new NemesisEvent.Foreign(timeNanos, EVENT, fields);
     }
 
-    static List<KeyProbe> allIn(History history) {
+    public static List<KeyProbe> allIn(History history) {
         return history.nemesis(NemesisEvent.Foreign.class)
                 .filter(event -> event.f().equals(EVENT))
                 .map(event ->

@@ -37,20 +37,20 @@ import org.jspecify.annotations.Nullable;
 /// Checks that a history is linearizable by a model: `linearizable register`.
 ///
 /// @param committed the committed log of a record, whose order may be a witness
-record LinearizableCheck(
+public record LinearizableCheck(
         String name, Model<?> model, String engine, Function<RunRecord, Committed> committed)
         implements Check {
-    static final String PREFIX = "linearizable ";
+    public static final String PREFIX = "linearizable ";
     private static final int MAX_KEYS_LISTED = 1000;
 
     /// The number of steps of the longest order that the report shows, with the state after each.
     private static final int LAST_STEPS = 20;
 
-    static boolean isName(String check) {
+    public static boolean isName(String check) {
         return check.startsWith(PREFIX);
     }
 
-    static Optional<Check> named(
+    public static Optional<Check> named(
             String check, String engine, Function<RunRecord, Committed> committed) {
         if (!isName(check)) {
             return Optional.empty();

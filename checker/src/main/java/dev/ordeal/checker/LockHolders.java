@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 /// A process certainly held the lock from the end of its acquire to the beginning of its release, if the release succeeded, because
 /// the system then confirmed it. If the release was refused or has no response, the lease may have expired earlier, and nothing
 /// follows. O(operations · log operations).
-final class LockHolders extends DataRules {
-    static final String NAME = "lock";
+public final class LockHolders extends DataRules {
+    public static final String NAME = "lock";
 
     private static final int BYTES_AN_OPERATION = 120;
 
-    LockHolders(History history, Budget budget) {
+    public LockHolders(History history, Budget budget) {
         super(NAME, history, budget);
     }
 
@@ -41,7 +41,7 @@ final class LockHolders extends DataRules {
     }
 
     @Override
-    Finding check() {
+    public Finding check() {
         budget.take((long) BYTES_AN_OPERATION * history.size());
         Map<Integer, Lock> locks = new TreeMap<>();
         for (int i = 0; i < history.size(); i++) {

@@ -35,9 +35,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The checks of the facts about nodes: `commit` and `election`.
-final class NodeChecks {
-    static final String COMMIT = "commit";
-    static final String ELECTION = "election";
+public final class NodeChecks {
+    public static final String COMMIT = "commit";
+    public static final String ELECTION = "election";
 
     private static final String NO_LINE = "no line in the nodes' logs matched the pattern of ";
 
@@ -52,7 +52,7 @@ final class NodeChecks {
 
     private NodeChecks() {}
 
-    static Finding commit(RunRecord run, ClusterFacts facts, Budget budget) {
+    public static Finding commit(RunRecord run, ClusterFacts facts, Budget budget) {
         if (!facts.nodes().isEmpty() && !facts.supports(NodeRule.ONE_LOG)) {
             return Finding.undecided(COMMIT, NO_LINE + "applied");
         }
@@ -214,7 +214,7 @@ final class NodeChecks {
                         .because(UndecidedReason.NOTHING_TO_CHECK);
     }
 
-    static Finding election(RunRecord run, ClusterFacts facts, Budget budget) {
+    public static Finding election(RunRecord run, ClusterFacts facts, Budget budget) {
         boolean isLogged = !facts.isComplete();
         List<NodeStreams> nodes = facts.nodes();
         List<String> recording =

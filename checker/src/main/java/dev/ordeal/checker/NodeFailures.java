@@ -16,18 +16,18 @@ import java.util.regex.Pattern;
 
 /// Checks that no node ended by itself or wrote a failure, such as a panic, to its log. What the faults of the run had caused is
 /// excused in the record. Output that could not be checked makes the finding undecided.
-final class NodeFailures {
-    static final String NAME = "nodes";
+public final class NodeFailures {
+    public static final String NAME = "nodes";
 
     static final String ENDED = "a node ended by itself";
-    static final String REPORTED = "a node reported a failure";
+    public static final String REPORTED = "a node reported a failure";
 
     private static final int MAX_UNCHECKED = 3;
     private static final Pattern NUMBER = Pattern.compile("0x[0-9a-fA-F]+|[0-9]+");
 
     private NodeFailures() {}
 
-    static Finding check(History history) {
+    public static Finding check(History history) {
         List<Evidence> failures = new ArrayList<>();
         Set<String> rules = new LinkedHashSet<>();
         List<String> unchecked = new ArrayList<>();

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The operations are `send` with the value, which returns the offset or `[offset, value]`, and `poll`, which returns a list of
 /// `[offset, value]`; or Jepsen's lists of `[send, key, value]` and `[poll, {key: [[offset, value], …]}]`.
-final class OffsetLog extends DataRules {
-    static final String NAME = "log";
+public final class OffsetLog extends DataRules {
+    public static final String NAME = "log";
 
     /// What readers of histories must know.
     static final Vocabulary WORDS =
@@ -60,7 +60,7 @@ final class OffsetLog extends DataRules {
     /// Acknowledged sends without an offset, and successful polls without a list.
     private int withoutAnswer;
 
-    OffsetLog(History history, Budget budget) {
+    public OffsetLog(History history, Budget budget) {
         super(NAME, history, budget);
     }
 
@@ -87,7 +87,7 @@ final class OffsetLog extends DataRules {
     private record Jump(Last from, Last to) {}
 
     @Override
-    Finding check() {
+    public Finding check() {
         for (int i = 0; i < history.size(); i++) {
             budget.step();
             switch (history.f(i)) {

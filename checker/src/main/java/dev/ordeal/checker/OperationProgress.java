@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 /// end, and each key that was [probed][KeyProbe].
 ///
 /// Only a kind that had worked before can be a violation. One that never did is more likely described wrongly.
-final class OperationProgress {
-    static final String NAME = "progress of operations";
+public final class OperationProgress {
+    public static final String NAME = "progress of operations";
 
     private static final int SHOWN = 3;
 
@@ -47,7 +47,7 @@ final class OperationProgress {
     /// What was answered only after failed attempts, by the time since healing.
     private final TreeMap<Long, String> recoveries = new TreeMap<>();
 
-    OperationProgress(RunRecord run) {
+    public OperationProgress(RunRecord run) {
         this.run = run;
         this.history = run.history();
         this.healedNanos =
@@ -56,7 +56,7 @@ final class OperationProgress {
                         .reduce(history.enteredNanos(RunPhase.HEAL), Math::max);
     }
 
-    Finding check() {
+    public Finding check() {
         long finalPhase = history.enteredNanos(RunPhase.FINAL);
         Set<String> worked = new HashSet<>();
         Map<String, List<Operation>> tries = new LinkedHashMap<>();
@@ -99,7 +99,7 @@ final class OperationProgress {
                                 .toList());
     }
 
-    static boolean isAnswered(History history, Operation operation) {
+    public static boolean isAnswered(History history, Operation operation) {
         return operation.outcome() == Outcome.OK
                 || operation.hasMismatch()
                 || history.errorKind(operation.index()) == ErrorKind.REFUSED_HALFWAY

@@ -36,11 +36,11 @@ public record Overload(long waitingPercent, long rate) {
     }
 
     /// What to change, as the end of an undecided verdict.
-    String advice() {
+    public String advice() {
         return "the machine was overloaded, so try --rate " + rate;
     }
 
-    String sentence() {
+    public String sentence() {
         return String.format(
                 Locale.ROOT,
                 "the machine was overloaded, and Ordeal spent %d %% of its working time waiting for a CPU: stop other programs, or try --rate %d",

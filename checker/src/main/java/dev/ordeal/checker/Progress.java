@@ -17,8 +17,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /// Checks that the cluster answers again, and its nodes agree, within a time after the last fault was lifted.
-final class Progress {
-    static final String NAME = "progress";
+public final class Progress {
+    public static final String NAME = "progress";
 
     /// Data with these operations, such as locks, cannot be read.
     private static final Set<String> UNREADABLE = Set.of("acquire", "generate", "dequeue", "watch");
@@ -43,7 +43,7 @@ final class Progress {
         this.end = history.endNanos();
     }
 
-    static Finding check(RunRecord run) {
+    public static Finding check(RunRecord run) {
         return new Progress(run).check();
     }
 

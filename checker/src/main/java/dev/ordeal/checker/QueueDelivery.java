@@ -16,20 +16,20 @@ import java.util.TreeMap;
 ///
 /// An element is lost if nobody received it and the queue was found empty after it was acknowledged. A dequeue without a response
 /// may have removed one element, so that many may be missing. O(operations).
-final class QueueDelivery extends DataRules {
-    static final String NAME = "queue";
+public final class QueueDelivery extends DataRules {
+    public static final String NAME = "queue";
 
     /// The same check for a queue that may deliver an element again.
-    static final String AT_LEAST_ONCE = "queue at-least-once";
+    public static final String AT_LEAST_ONCE = "queue at-least-once";
 
     /// The rules that are broken if elements are missing and nothing else is wrong.
-    static final List<Rule> ONLY_LOST = Rule.of(Rule.Kind.DATA, List.of("lost element"));
+    public static final List<Rule> ONLY_LOST = Rule.of(Rule.Kind.DATA, List.of("lost element"));
 
     private static final int BYTES_AN_OPERATION = 120;
 
     private final boolean mayRepeat;
 
-    QueueDelivery(String name, History history, Budget budget) {
+    public QueueDelivery(String name, History history, Budget budget) {
         super(name, history, budget);
         mayRepeat = name.equals(AT_LEAST_ONCE);
     }
@@ -44,7 +44,7 @@ final class QueueDelivery extends DataRules {
     }
 
     @Override
-    Finding check() {
+    public Finding check() {
         budget.take((long) BYTES_AN_OPERATION * history.size());
         Map<Integer, Queue> queues = new TreeMap<>();
         int acknowledged = 0;

@@ -30,7 +30,7 @@ import java.util.TreeSet;
 /// @param name of the check
 /// @param adds the operation that adds an element
 /// @param reads the operation that returns all elements
-record ReadBack(String name, Model<?> model, String adds, String reads) {
+public record ReadBack(String name, Model<?> model, String adds, String reads) {
     private static final List<ReadBack> ALL =
             List.of(
                     new ReadBack("list-append", new AppendList("append-list"), "append", "read"),
@@ -44,11 +44,11 @@ record ReadBack(String name, Model<?> model, String adds, String reads) {
                             "write",
                             "watch"));
 
-    static Optional<ReadBack> named(String check) {
+    public static Optional<ReadBack> named(String check) {
         return ALL.stream().filter(it -> it.name.equals(check)).findFirst();
     }
 
-    Check check(Check data) {
+    public Check check(Check data) {
         return Check.of(
                 name,
                 (run, bounds) -> {

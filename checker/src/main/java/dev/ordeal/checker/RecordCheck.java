@@ -15,14 +15,14 @@ import java.util.Set;
 ///
 /// @param cut whether the record ends before the run did
 /// @param failure the reason for the early end of the run
-record RecordCheck(RecordState state, boolean cut, Optional<String> failure) {
-    static final String NAME = "record";
+public record RecordCheck(RecordState state, boolean cut, Optional<String> failure) {
+    public static final String NAME = "record";
 
     /// Rules about something that no node recorded.
     private static final Set<String> NEED_ALL_NODES =
             Set.of(CommitRules.ACKNOWLEDGED, CommitRules.STORED, ElectionRules.MAJORITY);
 
-    static RecordCheck of(RunRecord record) {
+    public static RecordCheck of(RunRecord record) {
         History history = record.history();
         return new RecordCheck(
                 record.state(),
@@ -30,16 +30,16 @@ record RecordCheck(RecordState state, boolean cut, Optional<String> failure) {
                 history.nemesis(ClusterFailed.class).map(ClusterFailed::sentence).findFirst());
     }
 
-    boolean isWhole() {
+    public boolean isWhole() {
         return !cut && !state.isDamaged();
     }
 
     /// Whether a check belongs to the verdict. Progress needs the end of the history.
-    boolean applies(String check) {
+    public boolean applies(String check) {
         return !cut || !List.of(Progress.NAME, OperationProgress.NAME).contains(check);
     }
 
-    Finding finding() {
+    public Finding finding() {
         List<String> sentences = new ArrayList<>();
         if (cut) {
             sentences.add(
@@ -55,7 +55,7 @@ record RecordCheck(RecordState state, boolean cut, Optional<String> failure) {
     }
 
     /// The finding, as far as the record supports it.
-    Finding limited(Finding finding) {
+    public Finding limited(Finding finding) {
         String check = finding.check();
         boolean election = check.equals(NodeChecks.ELECTION);
         if (!state.history().isEmpty() && !election) {

@@ -11,7 +11,7 @@ import java.util.Map;
 /// Reports repeated requests that were answered differently from the first time. A system that carries out a request once, however
 /// often it is sent, also remembers its answer.
 public final class RepeatedAnswers {
-    static final String NAME = "repeated answers";
+    public static final String NAME = "repeated answers";
 
     /// The rule in the record of a run.
     public static final String RULE = "a repeated command has the answer of the first";
@@ -26,7 +26,7 @@ public final class RepeatedAnswers {
         return new Foreign(timeNanos, EVENT, Map.of("compared", repetitions));
     }
 
-    static Finding check(History history) {
+    public static Finding check(History history) {
         long repetitions =
                 history.nemesis(Foreign.class)
                         .filter(event -> event.f().equals(EVENT))

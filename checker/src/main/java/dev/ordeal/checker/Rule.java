@@ -7,7 +7,7 @@ import java.util.List;
 ///
 /// @param name in the usual terms: `election safety`, `one entry for each index`, `lost update`
 public record Rule(Kind kind, String name) {
-    static List<Rule> of(Kind kind, Collection<String> names) {
+    public static List<Rule> of(Kind kind, Collection<String> names) {
         return names.stream().map(name -> new Rule(kind, name)).toList();
     }
 

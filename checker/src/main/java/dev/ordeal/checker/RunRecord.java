@@ -71,7 +71,7 @@ public record RunRecord(
                 : ClusterFacts.recorded(history, nodes);
     }
 
-    RunRecord with(History other) {
+    public RunRecord with(History other) {
         return new RunRecord(other, nodes, checks, expectations, state, ownChecks, logged);
     }
 

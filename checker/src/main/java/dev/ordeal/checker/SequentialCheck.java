@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Checks that a history is sequentially consistent by a model: `sequential register`.
-final class SequentialCheck {
+public final class SequentialCheck {
     static final String SEQUENTIAL = "sequential ";
 
     private SequentialCheck() {}
 
-    static Optional<Check> named(String check) {
+    public static Optional<Check> named(String check) {
         if (!check.startsWith(SEQUENTIAL)) {
             return Optional.empty();
         }

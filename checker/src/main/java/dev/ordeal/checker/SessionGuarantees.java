@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each guarantee demands that some versions are older than others. It is broken if these demands have a cycle, or if a process
 /// reads against them.
-enum SessionGuarantees {
+public enum SessionGuarantees {
     MONOTONIC_READS("monotonic-reads"),
     READ_YOUR_WRITES("read-your-writes"),
     MONOTONIC_WRITES("monotonic-writes"),
@@ -46,7 +46,7 @@ enum SessionGuarantees {
         this.title = title;
     }
 
-    static Optional<Check> named(String name) {
+    public static Optional<Check> named(String name) {
         return Arrays.stream(values())
                 .filter(it -> it.title.equals(name))
                 .findFirst()

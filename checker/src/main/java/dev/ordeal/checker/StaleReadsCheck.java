@@ -55,7 +55,7 @@ public final class StaleReadsCheck {
         decide(bounds);
     }
 
-    static Optional<Check> named(String check) {
+    public static Optional<Check> named(String check) {
         return model(check)
                 .map(model ->
                         Check.of(

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// Checks that no test command of the user failed. Each is an operation: `ok` if it passed, unknown if it could not tell, and otherwise failed, with
 /// its exit code in the first line of the error, and its output in the others.
 public final class TestCommands {
-    static final String NAME = "test commands";
+    public static final String NAME = "test commands";
 
     private static final String UNFINISHED = "unfinished-test";
 
@@ -51,7 +51,7 @@ public final class TestCommands {
         return new NemesisEvent.Foreign(timeNanos, UNFINISHED, Map.of("sentence", sentence));
     }
 
-    static Finding check(History history) {
+    public static Finding check(History history) {
         long loadBegan = history.enteredNanos(RunPhase.LOAD);
         long loadEnded = history.enteredNanos(RunPhase.HEAL);
         long finalPhase = history.enteredNanos(RunPhase.FINAL);
@@ -98,7 +98,7 @@ public final class TestCommands {
                 Map.of());
     }
 
-    static boolean hasFailed(Operation command) {
+    public static boolean hasFailed(Operation command) {
         return command.outcome() == Outcome.FAILED
                 && String.valueOf(command.error()).startsWith("exit code ");
     }

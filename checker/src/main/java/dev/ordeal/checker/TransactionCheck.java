@@ -31,13 +31,13 @@ import java.util.regex.Pattern;
 ///
 /// @param lists whether the transactions append to lists
 /// @param keys what is assumed of each key
-record TransactionCheck(String name, ConsistencyModel model, boolean lists, Keys keys)
+public record TransactionCheck(String name, ConsistencyModel model, boolean lists, Keys keys)
         implements Check {
     private static final Pattern NAME =
             Pattern.compile(
                     "(.+?)(?: list-append|(?: (linearizable|sequential)-keys)? rw-register)");
 
-    static Optional<Check> named(String check) {
+    public static Optional<Check> named(String check) {
         Matcher name = NAME.matcher(check);
         if (!name.matches()) {
             return Optional.empty();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// Makes a finding undecided if it may depend on a field of the requests that the model does not read, and names the options for the
 /// field.
-final class UnreadRequests {
+public final class UnreadRequests {
     /// Other operations may need these fields, so they are ignored for one operation and not for the whole file.
     private static final String OPERANDS =
             "expect(ed)?(value)?|old(value)?|new(value)?|desired|from|to|arg[12]";
@@ -22,7 +22,7 @@ final class UnreadRequests {
 
     private UnreadRequests() {}
 
-    static Finding limit(Finding finding, History history) {
+    public static Finding limit(Finding finding, History history) {
         List<UnreadField> unread = history.doubts().unread();
         Verdict verdict = finding.verdict();
         List<UnreadField> relevant =

@@ -29,11 +29,11 @@ import java.util.stream.IntStream;
 /// - a response shows the value of the last change up to its version, or one that was written without a version.
 ///
 /// Only registers are judged, because the versions of a deleted key may start again.
-record Versions(History history, Model<?> model) {
+public record Versions(History history, Model<?> model) {
     /// The check for runs of a system that promises one rising revision for all keys.
-    static final String REVISIONS = "rising revisions";
+    public static final String REVISIONS = "rising revisions";
 
-    static Finding neverGoBack(History history) {
+    public static Finding neverGoBack(History history) {
         List<Integer> versioned =
                 IntStream.range(0, history.size())
                         .filter(i ->
@@ -56,7 +56,7 @@ record Versions(History history, Model<?> model) {
     }
 
     /// Two operations whose versions contradict every linearization.
-    static Optional<Evidence> contradiction(History history, Model<?> model) {
+    public static Optional<Evidence> contradiction(History history, Model<?> model) {
         if (model instanceof WatchedRegister) {
             return WatchRevisions.contradiction(history);
         }

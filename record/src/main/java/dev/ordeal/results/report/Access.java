@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// A value that an operation reads or writes. Operations of models that are not known here have none.
 ///
 /// @param isElement whether it is an element of a list, set or queue, and not all that the key holds
-record Access(@Nullable Object key, Object value, boolean isElement) {
+public record Access(@Nullable Object key, Object value, boolean isElement) {
     private static final Set<String> READS = Set.of("read", "get", "r");
     private static final Set<String> WRITES = Set.of("write", "put", "w", "declare");
     private static final Set<String> ADDS = Set.of("append", "add", "enqueue", "push");
@@ -38,7 +38,7 @@ record Access(@Nullable Object key, Object value, boolean isElement) {
     }
 
     /// What an operation writes, if it takes effect.
-    static List<Access> writes(Operation operation) {
+    public static List<Access> writes(Operation operation) {
         List<Access> writes = new ArrayList<>();
         if (operation.f().equals("txn")) {
             steps(operation.argument())
@@ -52,7 +52,7 @@ record Access(@Nullable Object key, Object value, boolean isElement) {
     }
 
     /// The same, but for an operation that the user described, its unique value.
-    static List<Access> sent(Operation operation) {
+    public static List<Access> sent(Operation operation) {
         List<Access> writes = writes(operation);
         return writes.isEmpty() && operation.argument() instanceof String value
                 ? List.of(new Access(operation.key(), value, false))

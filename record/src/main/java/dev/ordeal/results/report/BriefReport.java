@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A violation in a few lines for the terminal: the sentence, the cause and the first evidence. [TextReport] has the rest.
-final class BriefReport {
+public final class BriefReport {
     /// The lines that a command prints around it must fit on the screen too.
-    static final int MAX_LINES = 18;
+    public static final int MAX_LINES = 18;
 
     /// With the states and log lines of a replicated system.
     static final int MAX_LINES_WITH_NODES = 30;
@@ -36,7 +36,7 @@ final class BriefReport {
 
     private BriefReport() {}
 
-    static String of(ReportedRun run, Cause cause) {
+    public static String of(ReportedRun run, Cause cause) {
         List<Finding> violated = run.judgement().violated();
         List<String> lines = new ArrayList<>();
         lines.add("VIOLATED: " + FindingCard.sentence(run));

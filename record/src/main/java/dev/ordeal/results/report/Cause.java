@@ -23,20 +23,20 @@ import java.util.stream.Stream;
 /// @param lead how many faults there were
 /// @param faults where they fell and what they destroyed, in the order of time
 /// @param logs lines that an application logged at the time of the damage
-record Cause(
+public record Cause(
         String claim,
         String basis,
         List<String> observations,
         String lead,
         List<String> faults,
         List<String> logs) {
-    static final String HEADING = "What led up to it";
+    public static final String HEADING = "What led up to it";
 
     private static final int MAX_OBSERVATIONS = 3;
     private static final int MAX_LOG_LINES = 3;
     private static final int MAX_LOG_LINE = 160;
 
-    static Cause of(RunFacts facts, ReportedRun run, ChosenViolation violation) {
+    public static Cause of(RunFacts facts, ReportedRun run, ChosenViolation violation) {
         Damage damage = run.damage();
         List<Timeline.Strike> strikes = strikesBefore(run, violation);
         boolean isMinimal = violation.needsEachFault(run.triage());
@@ -205,7 +205,7 @@ record Cause(
                 + (inForce > ListedFaults.MAX_NEAR_DAMAGE ? ", such as:" : ":");
     }
 
-    List<String> lines() {
+    public List<String> lines() {
         List<String> lines = new ArrayList<>();
         Stream.of(claim, basis).filter(line -> !line.isEmpty()).forEach(lines::add);
         lines.addAll(observations);

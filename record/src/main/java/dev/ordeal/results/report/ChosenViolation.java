@@ -18,27 +18,27 @@ import java.util.stream.Stream;
 
 /// The one violation that the first screen of a report describes: the piece of evidence that gives the verdict its sentence. The faults,
 /// the log lines, the story and `finding.md` all derive from it.
-final class ChosenViolation {
-    final Finding finding;
+public final class ChosenViolation {
+    public final Finding finding;
 
     /// When its evidence was complete.
-    final long atNanos;
+    public final long atNanos;
 
     /// False if the evidence names nothing that has a time, so that [#atNanos] is only the end of the run.
-    final boolean hasMoment;
+    public final boolean hasMoment;
 
     /// The operations of its evidence.
-    final List<Operation> operations;
+    public final List<Operation> operations;
 
-    final List<NodeFact> nodeFacts;
-    final Writers writers;
-    final NamedInSentence named;
+    public final List<NodeFact> nodeFacts;
+    public final Writers writers;
+    public final NamedInSentence named;
 
     /// The operations that asked for the entries of the evidence, if it has only lines of logs.
     private final List<Operation> operationsOfEntries;
 
     /// @param judgement a violated one
-    ChosenViolation(ReportedRun run, Judgement judgement) {
+    public ChosenViolation(ReportedRun run, Judgement judgement) {
         finding = judgement.violated().getFirst();
         Evidence evidence = evidence();
         atNanos = run.visible(evidence);
@@ -54,12 +54,12 @@ final class ChosenViolation {
         writers = new Writers(run.history(), judgement.violated());
     }
 
-    Evidence evidence() {
+    public Evidence evidence() {
         return Findings.evidence(finding).getFirst();
     }
 
     /// When the damage was done at the latest. A fault that began later has nothing to do with it.
-    long damagedNanos(ReportedRun run) {
+    public long damagedNanos(ReportedRun run) {
         if (evidence().symptom().equals(Diagnosis.TWO_HOLDERS)) {
             // The release in the evidence only proves that the first holder still had the lock.
             return operations.stream()
@@ -90,7 +90,7 @@ final class ChosenViolation {
 
     /// Whether shrinking has shown that this violation needs each fault of the plan. The shrinker preserves one symptom of one check, and
     /// says nothing about the other violations of its run.
-    boolean needsEachFault(TriageNotes triage) {
+    public boolean needsEachFault(TriageNotes triage) {
         String rule = evidence().rule();
         return triage.minimal()
                 && (triage.check() == null || finding.check().equals(triage.check()))
@@ -102,7 +102,7 @@ final class ChosenViolation {
     }
 
     /// The operations of the evidence, then the others that wrote what these read or what its nodes applied.
-    List<Operation> withWriters() {
+    public List<Operation> withWriters() {
         Stream<Operation> wrote =
                 operations.stream()
                         .flatMap(reader -> writers.sources(reader).stream())
@@ -114,7 +114,7 @@ final class ChosenViolation {
     }
 
     /// The operations of the evidence, the latest first; of long evidence only a dozen.
-    List<Operation> lastOperations() {
+    public List<Operation> lastOperations() {
         return operations.stream()
                 .sorted(Comparator.comparingInt(Operation::index).reversed())
                 .limit(12)
@@ -122,12 +122,12 @@ final class ChosenViolation {
     }
 
     /// When the first operation of the evidence began; without operations, when the violation was visible.
-    long sinceNanos() {
+    public long sinceNanos() {
         return operations.stream().mapToLong(Operation::invokedNanos).min().orElse(atNanos);
     }
 
     /// The facts that are the evidence itself, including the log of a crash. Log lines beside operations only explain those.
-    List<NodeFact> ownFacts() {
+    public List<NodeFact> ownFacts() {
         return nodeFacts.stream()
                 .filter(fact -> operations.isEmpty() || !fact.isLogLine())
                 .toList();

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Names the claim `stale-reads` to the user of a store whose reads lag although nothing disturbs it.
-final class ClaimAdvice {
+public final class ClaimAdvice {
     private static final Map<String, String> CHECK_BY_WORKLOAD =
             Map.of("register", "linearizable register", "kv", "linearizable kv-lists");
 
     private ClaimAdvice() {}
 
-    static Optional<String> of(String workload, History history, Judgement judgement) {
+    public static Optional<String> of(String workload, History history, Judgement judgement) {
         long firstFaultNanos =
                 history.nemesis(NemesisEvent.FaultInjected.class)
                         .mapToLong(NemesisEvent::timeNanos)

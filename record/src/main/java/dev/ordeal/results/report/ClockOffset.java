@@ -9,7 +9,7 @@ import java.util.List;
 /// @param firstNanos the offset when the fault began; negative if the clock was behind
 /// @param lastNanos the offset when it ended
 /// @param isConfirmed false if the probe has not seen it, as when the node was paused or down at that moment
-record ClockOffset(
+public record ClockOffset(
         String node,
         long fromNanos,
         long toNanos,
@@ -17,7 +17,7 @@ record ClockOffset(
         long lastNanos,
         boolean isConfirmed,
         String sentence) {
-    static List<ClockOffset> allOf(Timeline timeline) {
+    public static List<ClockOffset> allOf(Timeline timeline) {
         List<ClockOffset> offsets = new ArrayList<>();
         for (Timeline.Strike strike : timeline.struck()) {
             StrikeImpact.ClockError clock = strike.clock();

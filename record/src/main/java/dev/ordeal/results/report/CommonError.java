@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The one error with which some operations failed.
-final class CommonError {
+public final class CommonError {
     private static final int MAX_LENGTH = 200;
 
     /// A service may log after it has answered, and Ordeal reads real logs a little later.
@@ -29,7 +29,7 @@ final class CommonError {
     private CommonError() {}
 
     /// Empty unless all failed with the same error, apart from its numbers.
-    static Optional<String> of(ReportedRun run, List<Operation> operations) {
+    public static Optional<String> of(ReportedRun run, List<Operation> operations) {
         if (operations.isEmpty()
                 || operations.stream()
                         .anyMatch(operation ->
@@ -58,16 +58,16 @@ final class CommonError {
     }
 
     /// An error page says nothing that its status does not.
-    static String withoutMarkup(String error) {
+    public static String withoutMarkup(String error) {
         return error.startsWith("HTTP ") ? MARKUP.matcher(error).replaceFirst("") : error;
     }
 
     /// The first exception that was logged while an operation ran, preferably by its own node.
-    static Optional<String> logged(ReportedRun run, Operation operation) {
+    public static Optional<String> logged(ReportedRun run, Operation operation) {
         return logged(run.logLines().lines(), operation, run.endOf(operation));
     }
 
-    static Optional<String> logged(
+    public static Optional<String> logged(
             List<RecordedLogs.Line> lines, Operation operation, long endedNanos) {
         long untilNanos = endedNanos + LATE_NANOS;
         return lines.stream()

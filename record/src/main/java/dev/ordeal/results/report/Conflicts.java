@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// For each of some overlapping requests or jobs, what it read that another one wrote. They share much data, so this keeps the few
 /// conflicts that are nearest to the damage.
-final class Conflicts {
+public final class Conflicts {
     private static final int MAX_PER_REQUEST = 2;
 
     final List<Conflict> all = new ArrayList<>();
@@ -208,7 +208,7 @@ final class Conflicts {
     }
 
     /// One for each conflict, and one for two that mirror each other.
-    List<String> sentences() {
+    public List<String> sentences() {
         List<String> sentences = new ArrayList<>();
         for (Conflict conflict : Stream.concat(nearest().stream(), all.stream()).toList()) {
             boolean isMirrored = isMirrored(conflict);
@@ -234,7 +234,7 @@ final class Conflicts {
     }
 
     /// The call through which the damage came, as far as the conflicts tell: `UPDATE stock_level`.
-    Optional<String> damagingCall() {
+    public Optional<String> damagingCall() {
         return all.stream()
                 .max(
                         Comparator.comparingInt((Conflict conflict) ->

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /// Finds the strikes that added nothing, because another strike cut the same links, or held the same nodes down, for all of their
 /// time. A report leaves them out where they would look like duplicates.
-final class CoveredStrikes {
+public final class CoveredStrikes {
     private static final Set<String> KINDS = Set.of("partition", "pause", "kill");
 
     /// Puts each strike after those that cover it. Of two strikes with equal times, the one with the lower id covers the other.
@@ -23,7 +23,7 @@ final class CoveredStrikes {
 
     private CoveredStrikes() {}
 
-    static SortedSet<Integer> findIds(List<Timeline.Strike> strikes) {
+    public static SortedSet<Integer> findIds(List<Timeline.Strike> strikes) {
         Map<Effect, Long> latestEndNanos = new HashMap<>();
         SortedSet<Integer> covered = new TreeSet<>();
         for (Timeline.Strike strike : strikes.stream().sorted(OUTERMOST_FIRST).toList()) {

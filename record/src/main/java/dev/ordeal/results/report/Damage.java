@@ -14,22 +14,22 @@ import java.util.stream.LongStream;
 /// @param touches all calls with the values of the rows or of the operations, in the order of time
 /// @param isComplete whether the damage existed after the last write. Work that is missing may have been lost later
 /// @param remarks what the record shows about these calls
-record Damage(
+public record Damage(
         List<JsonNode> rows,
         List<Operation> operations,
         List<ServiceCall> writes,
         List<ServiceCall> touches,
         boolean isComplete,
         List<String> remarks) {
-    static final Damage NONE =
+    public static final Damage NONE =
             new Damage(List.of(), List.of(), List.of(), List.of(), false, List.of());
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return operations.isEmpty() && touches.isEmpty();
     }
 
     /// 0 if the fault was in force during these calls.
-    long distanceTo(Timeline.Strike strike) {
+    public long distanceTo(Timeline.Strike strike) {
         LongSummaryStatistics times = times();
         return Math.max(
                 0,
@@ -37,7 +37,7 @@ record Damage(
     }
 
     /// From the beginning of the first operation to the last call.
-    LongSummaryStatistics times() {
+    public LongSummaryStatistics times() {
         return LongStream.concat(
                         operations.stream().mapToLong(Operation::invokedNanos),
                         touches.stream()

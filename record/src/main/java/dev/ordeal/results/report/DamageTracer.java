@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Goes back from the evidence of a violation to the calls that touched it: from rows to the statements that wrote their values, from an
 /// operation to the calls with its values, or from a total to the writes of what the check read.
-final class DamageTracer {
+public final class DamageTracer {
     private static final int MAX_OPERATIONS = 3;
 
     /// The same statement twice is no surprise if it adds to a value, or creates what is missing.
@@ -37,7 +37,7 @@ final class DamageTracer {
     private final Map<Integer, List<ServiceCall>> byOperation;
     private final long finalNanos;
 
-    DamageTracer(ReportedRun run, ChosenViolation violation) {
+    public DamageTracer(ReportedRun run, ChosenViolation violation) {
         this.run = run;
         this.violation = violation;
         calls = run.calls();
@@ -45,7 +45,7 @@ final class DamageTracer {
         byOperation = calls.stream().collect(Collectors.groupingBy(ServiceCall::operation));
     }
 
-    Damage trace() {
+    public Damage trace() {
         Damage damage =
                 run.serialEpisode()
                         .map(episode ->

@@ -23,15 +23,15 @@ public final class Descriptions {
 
     private Descriptions() {}
 
-    static String at(long nanos) {
+    public static String at(long nanos) {
         return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
     }
 
-    static String span(long nanos) {
+    public static String span(long nanos) {
         return span((double) nanos);
     }
 
-    static String span(double nanos) {
+    public static String span(double nanos) {
         if (nanos >= 600e9) {
             return (long) (nanos / 60e9) + " min " + Math.round(nanos % 60e9 / 1e9) + " s";
         }
@@ -42,17 +42,17 @@ public final class Descriptions {
     }
 
     /// Formats a duration that a user chose: whole seconds have no decimals.
-    static String chosen(long nanos) {
+    public static String chosen(long nanos) {
         long seconds = nanos / 1_000_000_000;
         return nanos % 1_000_000_000 == 0 && seconds < 600 ? seconds + " s" : span(nanos);
     }
 
-    static String count(long number) {
+    public static String count(long number) {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
     /// Formats a value as a client knows it; null is *absent*.
-    static String value(@Nullable Object value) {
+    public static String value(@Nullable Object value) {
         String text =
                 switch (value) {
                     case null -> "absent";
@@ -78,7 +78,7 @@ public final class Descriptions {
     }
 
     /// The beginning of a text that is longer than `most` characters.
-    static String cut(String text, int most) {
+    public static String cut(String text, int most) {
         if (text.length() <= most) {
             return text;
         }
@@ -87,12 +87,12 @@ public final class Descriptions {
     }
 
     /// Quotes recorded text in one of our sentences. Pages show what is between backticks as code.
-    static String code(String text) {
+    public static String code(String text) {
         return "`" + text.replace('`', '\'') + "`";
     }
 
     /// `write k1 = v7`, `read k1 → v7`, `cas k1: v7 → v9`.
-    static String what(Operation operation) {
+    public static String what(Operation operation) {
         StringBuilder text = new StringBuilder(operation.f());
         if (operation.argument() instanceof Map<?, ?> fields
                 && fields.containsKey(SerialCheck.ONLY_STEP)) {
@@ -111,7 +111,7 @@ public final class Descriptions {
     }
 
     /// `#7 (write k1 = v7)`
-    static String named(Operation operation) {
+    public static String named(Operation operation) {
         return "#" + operation.index() + " (" + what(operation) + ")";
     }
 
@@ -144,7 +144,7 @@ public final class Descriptions {
         };
     }
 
-    static String outcome(Operation operation) {
+    public static String outcome(Operation operation) {
         String error = operation.error();
         String outcome = operation.outcome().name().toLowerCase(Locale.ROOT);
         return error == null
@@ -153,7 +153,7 @@ public final class Descriptions {
     }
 
     /// The error of a test command goes on with its output, and that of a web server with its error page.
-    static String firstLine(String error) {
+    public static String firstLine(String error) {
         return error.startsWith("exit code ")
                 ? error.lines().findFirst().orElseThrow()
                 : CommonError.withoutMarkup(error);

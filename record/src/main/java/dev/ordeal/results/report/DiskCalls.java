@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /// The disk calls of a service that keeps its own files, as calls to a service named `disk`. They do not tell for which request they were
 /// made, so each counts for an operation only if no other one was running.
-final class DiskCalls {
+public final class DiskCalls {
     static final String DISK = "disk";
 
     private final ReportedRun run;
@@ -19,13 +19,13 @@ final class DiskCalls {
     /// By the index of an operation.
     private final Map<Integer, Long> ends = new HashMap<>();
 
-    DiskCalls(ReportedRun run) {
+    public DiskCalls(ReportedRun run) {
         this.run = run;
     }
 
     /// Those during some operations, of the nodes that served them without calling another service, and of those that a fault
     /// struck at a disk call meanwhile.
-    List<ServiceCall> during(List<Operation> operations) {
+    public List<ServiceCall> during(List<Operation> operations) {
         if (operations.isEmpty() || !run.isApplication()) {
             return List.of();
         }

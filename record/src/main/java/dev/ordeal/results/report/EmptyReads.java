@@ -12,14 +12,14 @@ import java.util.Optional;
 
 /// Finds reads that returned no value. If all reads of a run did so, they probably do not reach the data, as with a wrong path whose
 /// 404 counts as absent. The verdict stays, because a store that drops every write leaves the same history.
-final class EmptyReads {
+public final class EmptyReads {
     /// With fewer reads after a write, as in a shrunk run, an ordinary stale read or lost write is the likelier cause.
     private static final int MIN_READS_AFTER_WRITE = 5;
 
     private EmptyReads() {}
 
     /// Returns a note if the run is violated, and no read returned a value although writes were acknowledged.
-    static Optional<String> describeIfAllAreEmpty(History history, Judgement judgement) {
+    public static Optional<String> describeIfAllAreEmpty(History history, Judgement judgement) {
         if (judgement.violated().isEmpty()) {
             return Optional.empty();
         }

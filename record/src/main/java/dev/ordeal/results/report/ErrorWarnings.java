@@ -39,7 +39,7 @@ public final class ErrorWarnings {
     private final List<HttpOutcome> all;
 
     /// @param takesChecks whether the workload is one that checks without code apply to
-    ErrorWarnings(History history, RecordedLogs logs, boolean takesChecks) {
+    public ErrorWarnings(History history, RecordedLogs logs, boolean takesChecks) {
         this.history = history;
         this.logs = logs;
         this.takesChecks = takesChecks;
@@ -89,7 +89,7 @@ public final class ErrorWarnings {
     }
 
     /// Those that [#addTo] has added.
-    static List<String> in(Judgement judgement) {
+    public static List<String> in(Judgement judgement) {
         return judgement.findings().stream()
                 .filter(finding -> !finding.isAboutAPromise())
                 .flatMap(finding -> finding.details().warnings().stream())

@@ -90,7 +90,7 @@ public final class EvidenceGraph {
     }
 
     /// The arrows of the picture: the edges of the precedence graph, each as a pair of operations.
-    static List<List<Integer>> arrows(History history, List<Integer> operations) {
+    public static List<List<Integer>> arrows(History history, List<Integer> operations) {
         Graph<Integer, Reason> graph = precedence(history, operations);
         return graph.edgeSet().stream()
                 .map(edge -> List.of(graph.getEdgeSource(edge), graph.getEdgeTarget(edge)))

@@ -16,13 +16,13 @@ import java.util.stream.Stream;
 ///
 /// @param failures the operations of one kind between two that succeeded, or up to the end
 /// @param interrupted the last operation before the last fault before them, if there was one
-record FailureStreak(List<Operation> failures, List<Operation> interrupted) {
+public record FailureStreak(List<Operation> failures, List<Operation> interrupted) {
     private static final String ABOUT_LOCKS =
             "If a connection vanishes within a transaction, the database keeps its locks, unless you set idle_in_transaction_session_timeout in"
                     + " PostgreSQL, idle_transaction_timeout in MariaDB, or wait_timeout in MySQL.";
 
     /// Empty unless the violation is a lack of progress.
-    static Optional<FailureStreak> of(ReportedRun run, ChosenViolation violation) {
+    public static Optional<FailureStreak> of(ReportedRun run, ChosenViolation violation) {
         if (!run.isApplication()
                 || violation.operations.isEmpty()
                 || CheckRole.ofBuiltIn(violation.finding.check()) != CheckRole.PROGRESS) {
@@ -73,7 +73,7 @@ record FailureStreak(List<Operation> failures, List<Operation> interrupted) {
     }
 
     /// Whether a fault came before the first failure was over.
-    boolean follows(ReportedRun run, Timeline.Strike strike) {
+    public boolean follows(ReportedRun run, Timeline.Strike strike) {
         Operation first = failures.getFirst();
         return strike.fromNanos() <= run.endOf(first)
                 && !ServiceCalls.isAnsweredBefore(run, first, strike.fromNanos());

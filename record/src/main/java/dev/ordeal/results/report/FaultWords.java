@@ -1,7 +1,7 @@
 package dev.ordeal.results.report;
 
 /// Says what a fault does, in words that need no knowledge of our names for faults.
-record FaultWords(Timeline.Strike strike, boolean isPast) {
+public record FaultWords(Timeline.Strike strike, boolean isPast) {
     /// A shorter outage is just a restart.
     private static final long OUTAGE_NANOS = 1_000_000_000;
 
@@ -13,7 +13,7 @@ record FaultWords(Timeline.Strike strike, boolean isPast) {
     }
 
     /// `web is killed (with a restart 45.0 s later)`, to follow "if".
-    static String condition(Timeline.Strike strike) {
+    public static String condition(Timeline.Strike strike) {
         FaultWords words = new FaultWords(strike, false);
         return words.event()
                 + (words.isOutage()
@@ -22,7 +22,7 @@ record FaultWords(Timeline.Strike strike, boolean isPast) {
     }
 
     /// A sentence with a leading space; empty unless the restart took some time. A node that is told to stop may work on meanwhile.
-    static String outage(Timeline.Strike strike) {
+    public static String outage(Timeline.Strike strike) {
         FaultWords words = new FaultWords(strike, true);
         return words.isOutage()
                 ? " The restart came " + Descriptions.span(strike.lastedNanos()) + " later."
@@ -30,7 +30,7 @@ record FaultWords(Timeline.Strike strike, boolean isPast) {
     }
 
     /// A sentence with a leading space; empty unless the fault was probed in vain.
-    static String doubt(Timeline.Strike strike) {
+    public static String doubt(Timeline.Strike strike) {
         return Boolean.FALSE.equals(strike.effective()) ? " A probe found no effect." : "";
     }
 
@@ -39,7 +39,7 @@ record FaultWords(Timeline.Strike strike, boolean isPast) {
     }
 
     /// `web started again`
-    static String end(Timeline.Strike strike) {
+    public static String end(Timeline.Strike strike) {
         if (strike.takesDown()) {
             return strike.where() + " started again";
         }

@@ -17,25 +17,25 @@ import org.jspecify.annotations.Nullable;
 /// Counts and latencies of a history: in all, for each kind of operation, and over time.
 ///
 /// @param byKind by the name of the operation
-record Figures(Row all, Map<String, Row> byKind, Steps steps) {
+public record Figures(Row all, Map<String, Row> byKind, Steps steps) {
     private static final Map<String, Integer> PERCENTILES =
             new TreeMap<>(Map.of("p50", 50, "p95", 95, "p99", 99, "max", 100));
 
     /// Counts by outcome, and the latency of successful operations in nanoseconds.
-    static final class Row {
+    public static final class Row {
         private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
         private final Histogram latency = new Histogram(3);
 
-        long count(Outcome outcome) {
+        public long count(Outcome outcome) {
             return counts.getOrDefault(outcome, 0L);
         }
 
-        long total() {
+        public long total() {
             return counts.values().stream().mapToLong(Long::longValue).sum();
         }
 
         /// Null if none succeeded.
-        @Nullable Long latency(double percentile) {
+        public @Nullable Long latency(double percentile) {
             return latency.getTotalCount() == 0 ? null : latency.getValueAtPercentile(percentile);
         }
 
@@ -70,7 +70,7 @@ record Figures(Row all, Map<String, Row> byKind, Steps steps) {
 
     /// The operations that began in each time step, as the page has them: a column for each outcome and for each percentile of the
     /// latency, which is null if none succeeded.
-    record Steps(long widthNanos, @JsonAnyGetter Map<String, List<@Nullable Long>> columns) {
+    public record Steps(long widthNanos, @JsonAnyGetter Map<String, List<@Nullable Long>> columns) {
         /// Adds a step, and empties it for the next one.
         private void add(Step step) {
             for (Outcome outcome : Outcome.values()) {
@@ -82,12 +82,12 @@ record Figures(Row all, Map<String, Row> byKind, Steps steps) {
             step.latencies.clear();
         }
 
-        List<@Nullable Long> column(String name) {
+        public List<@Nullable Long> column(String name) {
             return columns.computeIfAbsent(name, unused -> new ArrayList<>());
         }
     }
 
-    static Figures of(History history) {
+    public static Figures of(History history) {
         Row all = new Row();
         Map<String, Row> byKind = new TreeMap<>();
         Steps steps = new Steps(width(history), new LinkedHashMap<>());

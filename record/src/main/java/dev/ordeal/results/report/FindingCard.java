@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param sentence without the rows that the table has
 /// @param table the offending rows; without traced calls, the operations of the evidence
 /// @param damage the wrong field, and the call that a race wrote it with or else the pair. Findings that agree in it are shown as one bug. Empty if it is unknown
-record FindingCard(
+public record FindingCard(
         String system,
         String sentence,
         @Nullable RowTable table,
@@ -29,7 +29,7 @@ record FindingCard(
         String damage) {
     private static final int MAX_OPERATIONS = 4;
 
-    static Optional<FindingCard> of(ReportedRun run) {
+    public static Optional<FindingCard> of(ReportedRun run) {
         return run.cause()
                 .map(cause ->
                         new FindingCard(
@@ -59,17 +59,17 @@ record FindingCard(
         return run.isRace() ? anomaly.damagedField() + " in " + anomaly.pair() : "";
     }
 
-    static Evidence evidence(ReportedRun run) {
+    public static Evidence evidence(ReportedRun run) {
         return run.violation().orElseThrow().evidence();
     }
 
     /// The verdict's sentence, in which a count stands for the rows that it quotes.
-    static String sentence(ReportedRun run) {
+    public static String sentence(ReportedRun run) {
         String headline = Findings.headline(run.judgement());
         return run.cause().isEmpty() ? headline : Summary.withoutRows(headline, run.judgement());
     }
 
-    static String sentence(Finding finding, Evidence evidence) {
+    public static String sentence(Finding finding, Evidence evidence) {
         OffendingRows rows = evidence.rows();
         return rows == null
                 ? evidence.sentence()
@@ -102,7 +102,7 @@ record FindingCard(
                         skipped));
     }
 
-    void write(RunDirectory directory) throws JsonProcessingException {
+    public void write(RunDirectory directory) throws JsonProcessingException {
         StoredJson.write(
                 directory.findingCard(),
                 StoredJson.JSON.readTree(

@@ -21,12 +21,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-final class Findings {
+public final class Findings {
     private Findings() {}
 
     /// The verdict in one sentence. For a valid run the judgement has only the sentence of the first check, so all checks are
     /// listed instead.
-    static String headline(Judgement judgement) {
+    public static String headline(Judgement judgement) {
         Verdict verdict = judgement.verdict();
         return verdict instanceof Verdict.Valid
                 ? "every check holds: "
@@ -39,25 +39,25 @@ final class Findings {
     }
 
     /// Returns the end of the sentence of a valid run, which says what it has left out.
-    static String describeLimits(Judgement judgement) {
+    public static String describeLimits(Judgement judgement) {
         return MistakeTable.describeLeftOut(judgement)
                 + (judgement.wasCutShort() ? "; but the run was cut short" : "");
     }
 
     /// Returns the findings of all checks except `assumptions`.
-    static Stream<Finding> promises(Judgement judgement) {
+    public static Stream<Finding> promises(Judgement judgement) {
         return judgement.findings().stream().filter(Finding::isAboutAPromise);
     }
 
     /// Whether this finding says that too little was tested, although another check found a violation.
-    static boolean isMoot(Finding finding, Judgement judgement) {
+    public static boolean isMoot(Finding finding, Judgement judgement) {
         return !finding.isAboutAPromise()
                 && finding.verdict() instanceof Verdict.Undecided
                 && !judgement.violated().isEmpty();
     }
 
     /// Lists the warnings of the checks, and warns if the run has tried less than half of its planned operations or faults.
-    static List<String> listWarnings(Judgement judgement) {
+    public static List<String> listWarnings(Judgement judgement) {
         List<String> warnings = new ArrayList<>();
         judgement.findings().forEach(finding -> warnings.addAll(finding.details().warnings()));
         PlanCounts counts = judgement.planCounts();
@@ -78,7 +78,7 @@ final class Findings {
     }
 
     /// The evidence, or the progress of an undecided check.
-    static List<Evidence> evidence(Finding finding) {
+    public static List<Evidence> evidence(Finding finding) {
         return switch (finding.verdict()) {
             case Verdict.Valid ignored -> List.of();
             case Verdict.Violated violated -> violated.evidence();
@@ -87,7 +87,7 @@ final class Findings {
     }
 
     /// The violated findings, beginning with that of the verdict, and then the undecided ones that show how far they got.
-    static List<Finding> withEvidence(Judgement judgement) {
+    public static List<Finding> withEvidence(Judgement judgement) {
         Stream<Finding> undecided =
                 judgement.findings().stream()
                         .filter(finding ->
@@ -98,19 +98,19 @@ final class Findings {
     }
 
     /// What went wrong, in a few words; empty if the evidence has neither a kind nor a rule.
-    static String title(Finding finding, Evidence piece) {
+    public static String title(Finding finding, Evidence piece) {
         return Titles.of(finding.check(), piece.symptom());
     }
 
-    static String label(Finding finding) {
+    public static String label(Finding finding) {
         return finding.isNotExercised() ? "not exercised" : finding.verdict().label();
     }
 
-    static String sign(Finding finding) {
+    public static String sign(Finding finding) {
         return finding.isNotExercised() ? "–" : sign(finding.verdict());
     }
 
-    static String sign(Verdict verdict) {
+    public static String sign(Verdict verdict) {
         return switch (verdict) {
             case Verdict.Valid ignored -> "✓";
             case Verdict.Violated ignored -> "✕";
@@ -119,13 +119,13 @@ final class Findings {
     }
 
     /// The duration of the check, or -1.
-    static double millis(Finding finding) {
+    public static double millis(Finding finding) {
         Duration time = finding.details().time();
         return time == null ? -1 : time.toNanos() / 1e6;
     }
 
     /// The engine that decided, or several with their numbers of keys; null if the check has none.
-    static @Nullable String engine(Finding finding) {
+    public static @Nullable String engine(Finding finding) {
         SortedMap<String, Integer> engines = finding.details().engines();
         if (engines.size() < 2) {
             return engines.isEmpty() ? null : engines.firstKey();
@@ -136,21 +136,21 @@ final class Findings {
     }
 
     /// Why this engine decided; null if there is no single reason.
-    static @Nullable String why(Finding finding) {
+    public static @Nullable String why(Finding finding) {
         List<String> whys =
                 finding.details().keys().stream().map(KeyResult::why).distinct().toList();
         return whys.size() == 1 ? whys.getFirst() : null;
     }
 
     /// The results of each key, those that are not valid first.
-    static List<KeyResult> keys(Finding finding) {
+    public static List<KeyResult> keys(Finding finding) {
         return finding.details().keys().stream()
                 .sorted(Comparator.comparing(key -> key.state() == KeyResult.State.VALID))
                 .toList();
     }
 
     /// The operations to show: all of a violation, or the end of an order.
-    static List<Integer> shown(History history, Finding finding, Evidence piece, int most) {
+    public static List<Integer> shown(History history, Finding finding, Evidence piece, int most) {
         if (finding.verdict() instanceof Verdict.Undecided) {
             List<Integer> order = piece.operations();
             return order.subList(Math.max(0, order.size() - Math.min(most, 16)), order.size());
@@ -161,14 +161,14 @@ final class Findings {
     }
 
     /// The numbers among the figures, such as `steps 1,204`.
-    static List<String> figures(Finding finding) {
+    public static List<String> figures(Finding finding) {
         return finding.details().figures().entrySet().stream()
                 .filter(e -> e.getValue() instanceof Number)
                 .map(e -> figure(e.getKey(), (Number) e.getValue()))
                 .toList();
     }
 
-    static Map<String, Object> rest(Finding finding) {
+    public static Map<String, Object> rest(Finding finding) {
         Map<String, Object> rest = new TreeMap<>(finding.details().figures());
         rest.values().removeIf(it -> it instanceof Number || List.of().equals(it));
         return rest;

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 
 /// Improves the sentences of a judgement with what the judge does not read: messages and logs. Verdicts and the kinds of evidence stay,
 /// because the id of a bug must not depend on whether its run was recorded. Doing it twice changes nothing more.
-record Headlines(ReportedRun run) {
+public record Headlines(ReportedRun run) {
     private static final String STALE = Signature.STALE_READ;
     private static final String LOST = Signature.LOST_WRITE;
     private static final String FAILED_WITH = " failed with ";
 
-    Judgement improved(Judgement judgement) {
+    public Judgement improved(Judgement judgement) {
         return new Judgement(
                 judgement.findings().stream()
                         .map(finding ->

@@ -41,7 +41,7 @@ public final class HtmlReport {
     }
 
     /// The page for the directory of the run, with links to the files that are there.
-    static String in(RunDirectory directory, ReportedRun run) {
+    public static String in(RunDirectory directory, ReportedRun run) {
         String crumbs =
                 directory.results().isPresent() ? Breadcrumbs.of(directory.report()).html() : "";
         return page(run, crumbs, FileLinks.html(run, directory));
@@ -96,7 +96,7 @@ public final class HtmlReport {
                 : Descriptions.chosen(facts.timeNanos());
     }
 
-    static String heading(RunFacts facts) {
+    public static String heading(RunFacts facts) {
         return heading(facts, Descriptions.chosen(facts.timeNanos()));
     }
 

@@ -38,7 +38,7 @@ public final class JUnitReport {
         return of(new ReportedRun(facts, history, nodes, judgement));
     }
 
-    static String of(ReportedRun run) {
+    public static String of(ReportedRun run) {
         String name = run.facts().map(facts -> "ordeal." + facts.workload()).orElse("ordeal");
         String properties = run.facts().map(JUnitReport::properties).orElse("");
         String suite = suite(name, properties, run.history(), run.judgement(), run.text());

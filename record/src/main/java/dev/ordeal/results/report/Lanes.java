@@ -20,24 +20,25 @@ import java.util.stream.Stream;
 ///
 /// @param lanes the lane of each process, by its number in the history
 /// @param next for operations without a response, when their clients began the next one
-record Lanes(List<String> labels, Map<Integer, Integer> lanes, Map<Integer, Long> next, long end) {
+public record Lanes(
+        List<String> labels, Map<Integer, Integer> lanes, Map<Integer, Long> next, long end) {
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
     /// More lanes do not fit on a page. With more clients, processes share lanes even if they overlap.
     private static final int MAX_LANES = 300;
 
-    int of(int processId) {
+    public int of(int processId) {
         return Objects.requireNonNull(lanes.get(processId));
     }
 
     /// The time at which the client of an operation began its next one, or the end of the history.
-    long goesOn(int operation) {
+    public long goesOn(int operation) {
         return next.getOrDefault(operation, end);
     }
 
     /// @param clients the number of clients, whose process numbers are equal modulo it; 0 if unknown: then processes share a lane
     /// if one began after the other had ended
-    static Lanes of(History history, int clients) {
+    public static Lanes of(History history, int clients) {
         List<Life> all = lives(history);
         boolean numbered = clients > 0 && all.stream().allMatch(it -> it.number() < Long.MAX_VALUE);
         List<List<Life>> lanes = numbered ? byClient(all, clients) : packed(all);

@@ -9,11 +9,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /// For work that is missing and for crashes: who touched the work last, and what a service did last.
-record LastCalls(ReportedRun run, Damage damage) {
+public record LastCalls(ReportedRun run, Damage damage) {
     private static final int MAX_QUOTE = 90;
     private static final int MAX_CALLS = 6;
 
-    Optional<String> lastTouch() {
+    public Optional<String> lastTouch() {
         if (damage.isComplete() || damage.operations().size() != 1) {
             return Optional.empty();
         }
@@ -31,7 +31,7 @@ record LastCalls(ReportedRun run, Damage damage) {
                                                 : ""));
     }
 
-    Optional<Silence> silence() {
+    public Optional<Silence> silence() {
         return damage.isComplete() ? Optional.empty() : run.silence();
     }
 

@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 ///
 /// @param overtakers how many there were
 /// @param examples the most telling of them
-record LateArrival(RecordedMessage message, int overtakers, List<RecordedMessage> examples) {
+public record LateArrival(RecordedMessage message, int overtakers, List<RecordedMessage> examples) {
     private static final int MAX_SHOWN = 4;
     private static final int MAX_EXAMPLES = 2;
 
     /// The late messages that a violation may depend on. If there are many, those with a value of the evidence come first, and then those
     /// that arrived nearest to it.
-    static List<LateArrival> before(ChosenViolation violation, RecordedMessages recorded) {
+    public static List<LateArrival> before(ChosenViolation violation, RecordedMessages recorded) {
         List<RecordedMessage> all = recorded.all();
         List<RecordedMessage> late =
                 all.stream()
@@ -96,12 +96,12 @@ record LateArrival(RecordedMessage message, int overtakers, List<RecordedMessage
                                 String.join(" and ", times));
     }
 
-    boolean hasArrived() {
+    public boolean hasArrived() {
         return message.arrivedNanos() != null;
     }
 
     /// `the message of 0.9010 s arrives 599 ms late, overtaken by 3 messages to n1`
-    String sentence() {
+    public String sentence() {
         return "the message of %s arrives %s late%s"
                 .formatted(
                         MessageDiagram.time(message.sentNanos()),

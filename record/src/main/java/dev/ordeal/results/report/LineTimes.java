@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Finds out when a line of a log was printed. Ordeal polls the logs, so it notices a line only some time later.
-final class LineTimes {
-    static final LineTimes NONE = new LineTimes(List.of());
+public final class LineTimes {
+    public static final LineTimes NONE = new LineTimes(List.of());
 
     /// Even a busy machine reads a line within this time.
     private static final long MAX_DELAY_NANOS = 3_000_000_000L;
@@ -33,7 +33,7 @@ final class LineTimes {
         }
     }
 
-    LineTimes(List<RecordedLogs.Line> lines) {
+    public LineTimes(List<RecordedLogs.Line> lines) {
         lines.forEach(line ->
                 times.computeIfAbsent(
                                 new NodeLine(line.node(), line.text()), first -> new TreeSet<>())
@@ -41,7 +41,7 @@ final class LineTimes {
     }
 
     /// The time of the line from which a fact was taken; `noticedNanos` if there is no such line.
-    long printed(String node, @Nullable String line, long noticedNanos) {
+    public long printed(String node, @Nullable String line, long noticedNanos) {
         return Optional.ofNullable(line)
                 .map(text -> times.get(new NodeLine(node, text)))
                 .map(candidates -> candidates.floor(noticedNanos))
@@ -51,7 +51,7 @@ final class LineTimes {
 
     /// Dates lines by their own timestamps, which requires that all nodes share one undisturbed clock. The line that was
     /// read soonest relates that clock to the run's. No line becomes later, and each log keeps its order.
-    static RecordedLogs.Excerpt byTimestamps(RecordedLogs.Excerpt excerpt) {
+    public static RecordedLogs.Excerpt byTimestamps(RecordedLogs.Excerpt excerpt) {
         long midnightNanos =
                 excerpt.lines().stream()
                         .flatMap(line ->

@@ -3,11 +3,11 @@ package dev.ordeal.results.report;
 import java.util.List;
 
 /// Shortens the lists that a report shows.
-final class Lists {
+public final class Lists {
     private Lists() {}
 
     /// Returns the first `limit` elements, or all if there are fewer.
-    static <T> List<T> first(List<T> elements, int limit) {
+    public static <T> List<T> first(List<T> elements, int limit) {
         return elements.subList(0, Math.min(elements.size(), limit));
     }
 }

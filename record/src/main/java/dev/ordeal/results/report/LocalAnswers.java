@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /// Finds operations that a node of a cluster answered without hearing from any other node.
-record LocalAnswers(ReportedRun run) {
+public record LocalAnswers(ReportedRun run) {
     private static final int MAX_QUOTE = 120;
     private static final Pattern REDIRECT = Pattern.compile("(HTTP/1\\.[01] )?30[12378] ");
 
@@ -75,7 +75,7 @@ record LocalAnswers(ReportedRun run) {
                 .max();
     }
 
-    Optional<String> sentence(ChosenViolation violation) {
+    public Optional<String> sentence(ChosenViolation violation) {
         return violation.lastOperations().stream()
                 .filter(this::isLocal)
                 .max(

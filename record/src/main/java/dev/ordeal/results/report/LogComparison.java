@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// or at the evidence if they all agree, and has each index that the headline names.
 ///
 /// @param heads one for each column; nodes with equal entries share one
-record LogComparison(String caption, List<String> heads, List<Row> rows) {
-    static final String HEADING = "The logs side by side";
+public record LogComparison(String caption, List<String> heads, List<Row> rows) {
+    public static final String HEADING = "The logs side by side";
 
     private static final int MAX_ROWS = 5;
     private static final int MAX_ENTRY = 60;
@@ -52,7 +52,7 @@ record LogComparison(String caption, List<String> heads, List<Row> rows) {
     }
 
     /// Empty unless the check `commit` is violated, and either is the chosen violation or has found logs that differ.
-    static Optional<LogComparison> of(ReportedRun run, ChosenViolation chosen) {
+    public static Optional<LogComparison> of(ReportedRun run, ChosenViolation chosen) {
         if (run.judgement().violated().stream().noneMatch(Finding::isAboutCommits)) {
             return Optional.empty();
         }
@@ -94,17 +94,17 @@ record LogComparison(String caption, List<String> heads, List<Row> rows) {
                 .max(Long::compare);
     }
 
-    List<String> columns() {
+    public List<String> columns() {
         return Stream.concat(Stream.of("index"), heads.stream()).toList();
     }
 
     /// The rows with one text for each column.
-    List<List<String>> texts() {
+    public List<List<String>> texts() {
         return rows.stream().map(row -> texts(label(row), row, Cell::inWords)).toList();
     }
 
     /// For a terminal, with two lines for each index. Named rows are never left out.
-    List<String> lines(int maxRows) {
+    public List<String> lines(int maxRows) {
         List<List<String>> table = new ArrayList<>(List.of(columns()));
         long room = maxRows - rows.stream().filter(Row::isNamed).count();
         for (Row row : rows) {

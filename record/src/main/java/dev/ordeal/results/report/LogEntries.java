@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 /// Matches the entries that the nodes applied with the operations that asked for them.
 ///
 /// @param logged null if the nodes keep their own records, which name the commands
-record LogEntries(History history, List<NodeStreams> nodes, @Nullable LoggedWrites logged) {
+public record LogEntries(History history, List<NodeStreams> nodes, @Nullable LoggedWrites logged) {
     private static final int NEARBY = 100;
 
-    static LogEntries recorded(History history, List<NodeStreams> nodes) {
+    public static LogEntries recorded(History history, List<NodeStreams> nodes) {
         return new LogEntries(history, nodes, null);
     }
 
-    static LogEntries logged(History history, RunDirectory directory, long originNanos) {
+    public static LogEntries logged(History history, RunDirectory directory, long originNanos) {
         List<NodeStreams> nodes = new ArrayList<>();
         for (String name : directory.nodeNames()) {
             try {
@@ -48,7 +48,7 @@ record LogEntries(History history, List<NodeStreams> nodes, @Nullable LoggedWrit
     }
 
     /// A client may have sent its command again, and the last attempt has the final answer.
-    Optional<Operation> operationOf(Applied record) {
+    public Optional<Operation> operationOf(Applied record) {
         String id = idOf(record);
         return IntStream.range(0, history.size())
                 .filter(index -> id != null && id.equals(idOf(index)))
@@ -58,7 +58,7 @@ record LogEntries(History history, List<NodeStreams> nodes, @Nullable LoggedWrit
     }
 
     /// The operations whose entries these facts are about.
-    List<Operation> operationsOf(List<NodeFact> facts) {
+    public List<Operation> operationsOf(List<NodeFact> facts) {
         return facts.stream()
                 .filter(fact -> fact.index() > 0 && fact.line() != null)
                 .flatMap(fact ->
@@ -71,7 +71,7 @@ record LogEntries(History history, List<NodeStreams> nodes, @Nullable LoggedWrit
     }
 
     /// The records of all nodes that applied an operation, in the order of time.
-    List<Applied> of(Operation operation) {
+    public List<Applied> of(Operation operation) {
         return records()
                 .filter(askedBy(operation))
                 .sorted(Comparator.comparingLong(Applied::nanos))
@@ -79,7 +79,7 @@ record LogEntries(History history, List<NodeStreams> nodes, @Nullable LoggedWrit
     }
 
     /// Whether a write was acknowledged but has no record, although a nearby one of its kind has.
-    boolean lacksAcknowledged(Operation write) {
+    public boolean lacksAcknowledged(Operation write) {
         return write.outcome() == Outcome.OK
                 && idOf(write.index()) != null
                 && records().noneMatch(askedBy(write))
@@ -92,7 +92,7 @@ record LogEntries(History history, List<NodeStreams> nodes, @Nullable LoggedWrit
                         .anyMatch(other -> records().anyMatch(askedBy(other)));
     }
 
-    Stream<Applied> records() {
+    public Stream<Applied> records() {
         return nodes.stream().flatMap(node -> node.applied().stream());
     }
 

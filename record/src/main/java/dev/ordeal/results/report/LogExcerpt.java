@@ -7,8 +7,8 @@ import java.util.stream.IntStream;
 
 /// The log lines, node events and messages that led to a violation, in the order of time, between its operations and
 /// faults. [ExcerptChoice] selects them.
-record LogExcerpt(List<Row> rows) {
-    static final String HEADING = "The lines that led there";
+public record LogExcerpt(List<Row> rows) {
+    public static final String HEADING = "The lines that led there";
 
     private static final int MAX_BRIEF_TEXT = 200;
 
@@ -25,12 +25,12 @@ record LogExcerpt(List<Row> rows) {
     /// @param rank the lower, the more it tells
     record Row(String time, Kind kind, String source, String text, @JsonIgnore int rank) {}
 
-    List<String> lines() {
+    public List<String> lines() {
         return aligned(rows, Integer.MAX_VALUE);
     }
 
     /// The most telling rows. The first screen has the operations and faults already.
-    List<String> briefLines(int count) {
+    public List<String> briefLines(int count) {
         return aligned(
                 IntStream.range(0, rows.size())
                         .boxed()

@@ -22,16 +22,16 @@ import java.util.Optional;
 ///
 /// @param steps empty if only the length of the order is known
 /// @param reasons why no other operation can come next
-record LongestOrder(String sentence, List<Step> steps, List<String> reasons) {
+public record LongestOrder(String sentence, List<Step> steps, List<String> reasons) {
     private static final int MAX_OPERATIONS = 200;
     private static final int MAX_REASONS = 50;
 
     /// @param operation its index in the history
-    record Step(int operation, String words) {}
+    public record Step(int operation, String words) {}
 
     /// Empty if the finding is not about linearizability. For an undecided key, or if [PrecedenceSearch] gives up, it says how far the
     /// checker got with the whole key.
-    static Optional<LongestOrder> of(History history, Finding finding, Evidence piece) {
+    public static Optional<LongestOrder> of(History history, Finding finding, Evidence piece) {
         return keyOf(history, finding, piece)
                 .flatMap(key ->
                         Optional.ofNullable(finding.details().model())

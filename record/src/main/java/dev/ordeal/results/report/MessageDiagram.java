@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param caption how many of the messages of that time it shows
 /// @param marks what else happened meanwhile
-record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, List<Mark> marks) {
+public record MessageDiagram(
+        String caption, List<String> columns, List<Arrow> arrows, List<Mark> marks) {
     private static final String CLIENTS = "clients";
     private static final Pattern NODE = Pattern.compile("n[0-9]+");
     private static final Pattern HTTP_VERSION = Pattern.compile("HTTP/1\\.[01] ");
@@ -54,7 +55,7 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
     /// Empty if the record has no messages of that time.
     ///
     /// @param most about so many messages are shown
-    static Optional<MessageDiagram> of(
+    public static Optional<MessageDiagram> of(
             RunFacts facts, ReportedRun run, ChosenViolation violation, int most) {
         RecordedMessages recorded = run.messages();
         Set<String> nodes = nodes(recorded);
@@ -192,7 +193,7 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
     }
 
     /// The diagram for a terminal: a line for each message, at the time when it was sent.
-    List<String> lines() {
+    public List<String> lines() {
         List<Mark> rows = new ArrayList<>();
         marks.forEach(mark -> rows.add(new Mark(mark.atNanos, "── " + mark.text)));
         arrows.forEach(arrow -> rows.add(new Mark(arrow.sentNanos, line(arrow))));

@@ -17,14 +17,14 @@ import java.util.Optional;
 
 /// What a run has tested: each mistake that its checks exist to catch, with the number of its opportunities, or with the reason why
 /// it had none.
-record MistakeTable(List<Row> rows) {
-    static final String HEADING = "Mistakes that the run could have caught";
+public record MistakeTable(List<Row> rows) {
+    public static final String HEADING = "Mistakes that the run could have caught";
 
     /// @param sign whether the mistake was tested, left out, or is missing
     record Row(String sign, String mistake, String result) {}
 
     /// Has no rows for a violated run, in which a mistake has shown.
-    static MistakeTable of(Judgement judgement) {
+    public static MistakeTable of(Judgement judgement) {
         List<Row> rows = new ArrayList<>();
         if (judgement.violated().isEmpty()) {
             judgement.mistakes().forEach(tested -> rows.add(toRow(tested)));
@@ -75,7 +75,7 @@ record MistakeTable(List<Row> rows) {
                                 + " compared"));
     }
 
-    List<String> lines() {
+    public List<String> lines() {
         return TextTable.align(
                 "  ",
                 rows.stream()

@@ -24,12 +24,12 @@ import java.util.stream.Stream;
 /// Finds the operations, nodes and log indexes that the sentence of a piece of evidence names, so that reports can show
 /// all of them. The checks list only what their proof needs, and a user's check may word its sentence freely. A wrong
 /// match costs no more than a superfluous row.
-record NamedInSentence(History history, Evidence piece) {
+public record NamedInSentence(History history, Evidence piece) {
     private static final Pattern PROCESS = Pattern.compile("\\bprocess (\\w+)");
     private static final Pattern INDEX = Pattern.compile("\\bindex (\\d{1,18})\\b");
     private static final int MAX_NAMED = 12;
 
-    SortedSet<Long> indexes() {
+    public SortedSet<Long> indexes() {
         return Stream.concat(
                         groups(INDEX).map(Long::valueOf),
                         piece.nodeFacts().stream().map(NodeFact::index))
@@ -37,18 +37,18 @@ record NamedInSentence(History history, Evidence piece) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    boolean hasNode(String node) {
+    public boolean hasNode(String node) {
         return Mentions.hasWord(piece.sentence(), node);
     }
 
     /// Whether it quotes the argument of this operation. A check of a database quotes a row, and does not know who made it.
-    boolean hasArgumentOf(Operation operation) {
+    public boolean hasArgumentOf(Operation operation) {
         return operation.argument() instanceof String value
                 && piece.sentence().contains('"' + value + '"');
     }
 
     /// The operations of the proof in their order, and then the others that are named.
-    List<Integer> operations() {
+    public List<Integer> operations() {
         Set<Integer> indexes = new LinkedHashSet<>(piece.operations());
         // A cycle has a step for each of its operations.
         if (!indexes.isEmpty() && piece.steps().isEmpty()) {
@@ -58,7 +58,7 @@ record NamedInSentence(History history, Evidence piece) {
     }
 
     /// All named operations, and the latest others until there are `count`, in the order of their calls.
-    List<Integer> operations(int count) {
+    public List<Integer> operations(int count) {
         List<Integer> latestFirst =
                 operations().stream().sorted(Comparator.reverseOrder()).toList();
         SortedSet<Integer> chosen =

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param occasion in words, such as `during #12`; empty if the time says enough
 /// @param fact null unless the node recorded something then
-record NodeMoment(
+public record NodeMoment(
         String node, long fromNanos, long toNanos, String occasion, @Nullable NodeFact fact) {
     private static final int MAX_OPERATIONS = 4;
     private static final int MAX_FACTS = 6;
@@ -25,7 +25,7 @@ record NodeMoment(
     }
 
     /// The moments of the evidence in the order of time, with one for each node that its sentence names.
-    static List<NodeMoment> allOf(ReportedRun run, ChosenViolation violation) {
+    public static List<NodeMoment> allOf(ReportedRun run, ChosenViolation violation) {
         List<NodeMoment> moments = new ArrayList<>();
         for (int index : violation.named.operations(MAX_OPERATIONS)) {
             String node = run.history().node(index);
@@ -58,7 +58,7 @@ record NodeMoment(
     }
 
     /// A moment for each further node that led at one of these. A follower may only have passed on that leader's answer.
-    static List<NodeMoment> ofLeaders(ReportedRun run, List<NodeMoment> moments) {
+    public static List<NodeMoment> ofLeaders(ReportedRun run, List<NodeMoment> moments) {
         Map<String, NodeMoment> leaders = new TreeMap<>();
         for (NodeMoment moment : moments) {
             for (long nanos : List.of(moment.fromNanos, moment.toNanos)) {
@@ -71,14 +71,14 @@ record NodeMoment(
         return List.copyOf(leaders.values());
     }
 
-    static SortedSet<String> nodes(List<NodeMoment> moments) {
+    public static SortedSet<String> nodes(List<NodeMoment> moments) {
         return moments.stream()
                 .map(NodeMoment::node)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /// The time between a strike and the nearest of these moments.
-    static long distance(List<NodeMoment> moments, Timeline.Strike strike) {
+    public static long distance(List<NodeMoment> moments, Timeline.Strike strike) {
         return moments.stream()
                 .mapToLong(moment ->
                         Math.max(

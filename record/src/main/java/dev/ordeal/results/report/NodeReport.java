@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 ///
 /// @param states in the order of time
 /// @param entries a sentence for each place that a write has in the replicated log, and then for each missing write
-record NodeReport(List<Row> states, List<String> entries, LogExcerpt excerpt) {
-    static final String HEADING = "The nodes in the evidence";
+public record NodeReport(List<Row> states, List<String> entries, LogExcerpt excerpt) {
+    public static final String HEADING = "The nodes in the evidence";
 
     private static final int MAX_WRITES = 3;
     private static final int MAX_PLACES = 2;
@@ -27,7 +27,7 @@ record NodeReport(List<Row> states, List<String> entries, LogExcerpt excerpt) {
     record Row(String time, String node, String occasion, String state) {}
 
     /// Empty if the record says nothing about the nodes.
-    static Optional<NodeReport> of(ReportedRun run, ChosenViolation violation) {
+    public static Optional<NodeReport> of(ReportedRun run, ChosenViolation violation) {
         List<NodeMoment> moments = NodeMoment.allOf(run, violation);
         if (moments.isEmpty()) {
             moments =
@@ -101,12 +101,12 @@ record NodeReport(List<Row> states, List<String> entries, LogExcerpt excerpt) {
                                         String.join(", ", place.getValue().values())));
     }
 
-    List<String> stateLines() {
+    public List<String> stateLines() {
         return lines(states, entries);
     }
 
     /// For the first screen: only the last state of each node, and the last sentence.
-    List<String> briefStateLines() {
+    public List<String> briefStateLines() {
         Set<String> nodes = new HashSet<>();
         return lines(
                 states.reversed().stream().filter(row -> nodes.add(row.node)).toList().reversed(),

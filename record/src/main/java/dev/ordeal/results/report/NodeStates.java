@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reconstructs the role, term and applied index of a node at any time. Its own records are complete. A log may not
 /// mention that a leader stepped down, and Ordeal asks for the leader only now and then, so the words name their source.
-record NodeStates(ReportedRun run) {
+public record NodeStates(ReportedRun run) {
     private static final Pattern STEPS_DOWN =
             Pattern.compile(
                     "(?i)\\b((entering|became|becomes?|becoming) (a )?follower|step(s|ped|ping) down|lost leadership)\\b");
@@ -21,8 +21,8 @@ record NodeStates(ReportedRun run) {
     /// @param role with the term and the leader, in words; empty if nothing is known
     /// @param leader the node that it takes for the leader, possibly itself; null if that is unknown
     /// @param applied its last entry since it started
-    record State(String role, @Nullable String leader, @Nullable Applied applied) {
-        static final State DOWN = new State(NodeTimelines.DOWN, null, null);
+    public record State(String role, @Nullable String leader, @Nullable Applied applied) {
+        public static final State DOWN = new State(NodeTimelines.DOWN, null, null);
 
         String inWords() {
             return applied == null
@@ -45,10 +45,10 @@ record NodeStates(ReportedRun run) {
     }
 
     /// A node became leader.
-    record Election(String node, long atNanos, NodeEvent.Role event) {}
+    public record Election(String node, long atNanos, NodeEvent.Role event) {}
 
     /// In the order of time.
-    List<Election> elections() {
+    public List<Election> elections() {
         List<Election> elections = new ArrayList<>();
         for (NodeStreams node : run.nodesOrLogged()) {
             for (NodeEvent event : node.events()) {
@@ -95,7 +95,7 @@ record NodeStates(ReportedRun run) {
         return "succeeded by %s in term %s".formatted(successor.leader(), successor.term());
     }
 
-    State at(String node, long nanos) {
+    public State at(String node, long nanos) {
         NodeStreams streams =
                 run.nodesOrLogged().stream()
                         .filter(candidate -> candidate.node().equals(node))

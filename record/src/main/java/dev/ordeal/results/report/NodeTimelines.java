@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
 /// The roles of a node over time, across restarts, with the times of the history.
 ///
 /// @param events the events that the node recorded, in words
-record NodeTimelines(String node, List<Span> spans, List<Event> events) {
-    static final String DOWN = "not running";
+public record NodeTimelines(String node, List<Span> spans, List<Event> events) {
+    public static final String DOWN = "not running";
 
     /// @param role in Raft, or [#DOWN]
-    record Span(String role, long term, int incarnation, long fromNanos, long toNanos) {}
+    public record Span(String role, long term, int incarnation, long fromNanos, long toNanos) {}
 
-    record Event(long atNanos, String node, int incarnation, String text) {}
+    public record Event(long atNanos, String node, int incarnation, String text) {}
 
     /// @param originNanos the nodes' clock at time 0 of the history
-    static NodeTimelines of(NodeStreams stream, long originNanos, Timeline timeline) {
+    public static NodeTimelines of(NodeStreams stream, long originNanos, Timeline timeline) {
         List<Span> spans = new ArrayList<>();
         List<Event> events = new ArrayList<>();
         long[] times = timesOfRecords(stream);

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What the power failures of a run destroyed.
-record PowerFailures(ReportedRun run) {
+public record PowerFailures(ReportedRun run) {
     private static final int MAX_TEXT = 200;
 
     private Stream<RecordedLogs.Line> between(long fromNanos, long toNanos) {
@@ -27,7 +27,7 @@ record PowerFailures(ReportedRun run) {
     }
 
     /// A sentence with a leading space; empty if the strike destroyed nothing.
-    String losses(Timeline.Strike strike) {
+    public String losses(Timeline.Strike strike) {
         // The history notes a strike just after it has happened.
         String losses =
                 between(strike.inForceNanos() - 1_000_000, strike.toNanos())
@@ -46,7 +46,7 @@ record PowerFailures(ReportedRun run) {
     }
 
     /// Finds an acknowledged change during which a node wrote to a file that it did not sync before its power failed.
-    Optional<String> unsyncedWrite(ChosenViolation violation) {
+    public Optional<String> unsyncedWrite(ChosenViolation violation) {
         return violation.withWriters().stream()
                 .filter(operation ->
                         operation.outcome() == Outcome.OK

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Puts a [TestedCause] into words, and finds its window among the calls of the record. Only this class states a cause.
-final class Proof {
+public final class Proof {
 
     private static final long AT_ONCE_NANOS = 10_000_000;
 
@@ -24,7 +24,7 @@ final class Proof {
     private final Timeline.Strike strike;
 
     /// The request that met the fault, then those that were sent during the fault.
-    final List<Operation> operations;
+    public final List<Operation> operations;
 
     private Proof(ReportedRun run, TestedCause tested, Timeline.Strike strike) {
         this.run = run;
@@ -34,7 +34,8 @@ final class Proof {
     }
 
     /// Empty unless the experiments are about the violation that the report shows.
-    static Optional<Proof> of(ReportedRun run, ChosenViolation violation, TestedCause tested) {
+    public static Optional<Proof> of(
+            ReportedRun run, ChosenViolation violation, TestedCause tested) {
         List<Timeline.Strike> strikes = run.timeline.struck();
         boolean fits =
                 strikes.size() == 1
@@ -45,7 +46,7 @@ final class Proof {
     }
 
     /// Empty unless the episode passed without its fault.
-    Optional<String> claim() {
+    public Optional<String> claim() {
         if (!tested.passesWith(Change.WITHOUT_FAULT)) {
             return Optional.empty();
         }
@@ -108,13 +109,13 @@ final class Proof {
     }
 
     /// Whether the fault did no harm at some other call.
-    boolean hasWindow() {
+    public boolean hasWindow() {
         TestedCause.Window window = tested.window();
         return window != null && (window.after() != null || window.before() != null);
     }
 
     /// Whether the claim is about all of the operations. Under a fault without an event, only one of several may have met it.
-    boolean namesOperations() {
+    public boolean namesOperations() {
         return claim().isPresent() && (operations.size() == 1 || needsSecond());
     }
 
@@ -124,7 +125,7 @@ final class Proof {
 
     /// Whether the fault only lets a second request overtake the first. If that is sent late, the length of the delay may matter too, as
     /// with a lock that expires.
-    boolean isOverlap() {
+    public boolean isOverlap() {
         return needsSecond()
                 && strike.isDelayOfOneCall()
                 && !strike.triggerEvent().isReply()
@@ -187,7 +188,7 @@ final class Proof {
     }
 
     /// How we know, with the counts.
-    String basis() {
+    public String basis() {
         String counts =
                 tested.experiments().stream()
                         .map(made ->

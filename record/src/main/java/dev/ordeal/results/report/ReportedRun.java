@@ -46,18 +46,18 @@ public final class ReportedRun {
     private final Judgement judgement;
 
     /// The beginning of the run on the clock of the nodes' records; 0 if unknown.
-    final long originNanos;
+    public final long originNanos;
 
-    final Timeline timeline;
-    final Figures figures;
+    public final Timeline timeline;
+    public final Figures figures;
 
     /// The times near which a long record is worth reading.
-    final NavigableSet<Long> moments;
+    public final NavigableSet<Long> moments;
 
     /// Empty if nothing is known about the run, such as its nodes' clocks.
-    final List<NodeTimelines> lives;
+    public final List<NodeTimelines> lives;
 
-    final LogEntries entries;
+    public final LogEntries entries;
 
     /// Set once the logs are read. The times of the facts are needed before, to choose which lines to read.
     private LineTimes lineTimes = LineTimes.NONE;
@@ -199,14 +199,14 @@ public final class ReportedRun {
     }
 
     /// Empty if the run is not violated, or nothing is known about it.
-    Optional<Story> telling() {
+    public Optional<Story> telling() {
         return facts == null || violation == null
                 ? Optional.empty()
                 : Optional.of(new Story(facts, this, violation));
     }
 
     /// About so many messages around the violation; empty if the record has none.
-    Optional<MessageDiagram> diagram(int messagesShown) {
+    public Optional<MessageDiagram> diagram(int messagesShown) {
         return facts == null || violation == null || !violation.hasMoment
                 ? Optional.empty()
                 : MessageDiagram.of(facts, this, violation, messagesShown);
@@ -221,7 +221,7 @@ public final class ReportedRun {
     }
 
     /// Named services that only call each other are better explained by those calls.
-    boolean hasReplicas() {
+    public boolean hasReplicas() {
         return !nodesOrLogged().isEmpty()
                 || (!isApplication()
                         && (requestLanes == null
@@ -229,16 +229,16 @@ public final class ReportedRun {
     }
 
     /// Whether the times of log lines are only approximate, as on all real nodes.
-    boolean hasLateLogs() {
+    public boolean hasLateLogs() {
         return facts != null && !facts.isInVirtualTime() && !facts.cluster().equals("sim");
     }
 
     /// Empty unless a replicated system is violated, and something is known about its nodes.
-    Optional<NodeReport> nodeReport() {
+    public Optional<NodeReport> nodeReport() {
         return Optional.ofNullable(nodeReport);
     }
 
-    List<String> nodeNames() {
+    public List<String> nodeNames() {
         return nodeNames.isEmpty() ? nodes.stream().map(NodeStreams::node).toList() : nodeNames;
     }
 
@@ -261,53 +261,53 @@ public final class ReportedRun {
         return times;
     }
 
-    Optional<ChosenViolation> violation() {
+    public Optional<ChosenViolation> violation() {
         return Optional.ofNullable(violation);
     }
 
-    Optional<Cause> cause() {
+    public Optional<Cause> cause() {
         return Optional.ofNullable(cause);
     }
 
-    Optional<LogComparison> logComparison() {
+    public Optional<LogComparison> logComparison() {
         return Optional.ofNullable(logComparison);
     }
 
     /// The same, but only if it shows the chosen violation, and so belongs on the first screen.
-    Optional<LogComparison> chosenLogs() {
+    public Optional<LogComparison> chosenLogs() {
         return violation()
                 .filter(chosen -> chosen.finding.isAboutCommits())
                 .flatMap(chosen -> logComparison());
     }
 
-    RecordedLogs.Excerpt logLines() {
+    public RecordedLogs.Excerpt logLines() {
         return logLines;
     }
 
-    RecordedDisks disks() {
+    public RecordedDisks disks() {
         return disks;
     }
 
-    TriageNotes triage() {
+    public TriageNotes triage() {
         return logs == null ? TriageNotes.NONE : TriageNotes.read(logs.directory());
     }
 
-    Optional<VersionsAlone> versionsAlone() {
+    public Optional<VersionsAlone> versionsAlone() {
         return logs == null ? Optional.empty() : VersionsAlone.read(logs.directory());
     }
 
     /// When an operation returned, or its client gave up.
-    long endOf(Operation operation) {
+    public long endOf(Operation operation) {
         return ends.of(operation);
     }
 
     /// Whether two operations ran at the same time. Each overlaps with itself.
-    boolean overlap(Operation one, Operation other) {
+    public boolean overlap(Operation one, Operation other) {
         return one.invokedNanos() <= endOf(other) && other.invokedNanos() <= endOf(one);
     }
 
     /// Whether a fault was in force while an operation ran.
-    boolean overlap(Timeline.Strike strike, Operation operation) {
+    public boolean overlap(Timeline.Strike strike, Operation operation) {
         return strike.fromNanos() <= endOf(operation)
                 && strike.toNanos() >= operation.invokedNanos();
     }
@@ -318,31 +318,31 @@ public final class ReportedRun {
     }
 
     /// A sentence for each value that a piece of evidence reads, and whose writer it lacks.
-    List<String> otherWriters(Evidence piece) {
+    public List<String> otherWriters(Evidence piece) {
         return violation == null ? List.of() : violation.writers.beside(piece);
     }
 
     /// The command for the same plan with real processes. Named services have none, because they need host names.
-    Optional<String> commandForProcesses() {
+    public Optional<String> commandForProcesses() {
         String node = history.size() == 0 ? null : history.operation(0).node();
         return facts().flatMap(RunFacts::commandForProcesses)
                 .filter(command -> node == null || node.matches("n\\d+"));
     }
 
     /// Empty unless a search has found this violation.
-    Optional<Inevitability> inevitability() {
+    public Optional<Inevitability> inevitability() {
         return logs == null || violation == null
                 ? Optional.empty()
                 : Inevitability.read(logs.directory());
     }
 
     /// Whether its operations are those of the user, on something other than replicas of one program.
-    boolean isApplication() {
+    public boolean isApplication() {
         return facts != null && facts.isOfApplication(nodeNames);
     }
 
     /// `process 7`. An application's users think of clients, whereas a process ends with its first unknown outcome.
-    String caller(String process) {
+    public String caller(String process) {
         return facts != null
                         && isApplication()
                         && facts.clients() > 0
@@ -352,71 +352,71 @@ public final class ReportedRun {
     }
 
     /// In the order in which they were sent; empty unless the run is violated.
-    List<ServiceCall> calls() {
+    public List<ServiceCall> calls() {
         return calls;
     }
 
     /// Those during the [suspects][#suspects], if their service keeps its own files.
-    List<ServiceCall> diskCalls() {
+    public List<ServiceCall> diskCalls() {
         return diskCalls;
     }
 
-    boolean isFromClient(ServiceCall call) {
+    public boolean isFromClient(ServiceCall call) {
         return !nodeNames.contains(call.from());
     }
 
     /// Whether this is a client's HTTP request, or a proxy's copy of one.
-    boolean isPassedOn(ServiceCall call) {
+    public boolean isPassedOn(ServiceCall call) {
         Span span = call.span();
         return span != null
                 && (traces.isForwarded(span) || (isFromClient(call) && span.exchange().isHttp()));
     }
 
-    Optional<FailureStreak> failureStreak() {
+    public Optional<FailureStreak> failureStreak() {
         return Optional.ofNullable(failureStreak);
     }
 
-    Optional<Silence> silence() {
+    public Optional<Silence> silence() {
         return Optional.ofNullable(silence);
     }
 
-    Damage damage() {
+    public Damage damage() {
         return damage;
     }
 
-    Optional<Proof> proof() {
+    public Optional<Proof> proof() {
         return Optional.ofNullable(proof);
     }
 
-    Optional<SerialEpisode> serialEpisode() {
+    public Optional<SerialEpisode> serialEpisode() {
         return Optional.ofNullable(serialEpisode);
     }
 
     /// Whether experiments or the serial check have shown that one request must overtake another.
-    boolean isRace() {
+    public boolean isRace() {
         return proof().filter(Proof::isOverlap).isPresent()
                 || serialEpisode().filter(episode -> episode.purpose().isRace()).isPresent();
     }
 
     /// The operations of the tested episode, or else those that touched the evidence.
-    List<Operation> suspects() {
+    public List<Operation> suspects() {
         return proof != null && proof.namesOperations() ? proof.operations : damage.operations();
     }
 
-    Traces traces() {
+    public Traces traces() {
         return traces;
     }
 
-    Optional<RequestLanes> requestLanes() {
+    public Optional<RequestLanes> requestLanes() {
         return Optional.ofNullable(requestLanes);
     }
 
     /// What each of two overlapping requests read that the other one wrote.
-    List<String> conflictsInWords() {
+    public List<String> conflictsInWords() {
         return requestLanes == null ? List.of() : requestLanes.conflicts.sentences();
     }
 
-    RecordedMessages messages() {
+    public RecordedMessages messages() {
         return messages;
     }
 
@@ -435,7 +435,7 @@ public final class ReportedRun {
     }
 
     /// The nodes' own records, or else what their logs say about applied entries and leaders.
-    List<NodeStreams> nodesOrLogged() {
+    public List<NodeStreams> nodesOrLogged() {
         return entries.nodes();
     }
 
@@ -443,7 +443,7 @@ public final class ReportedRun {
         return judgement;
     }
 
-    boolean hasEvents() {
+    public boolean hasEvents() {
         return history.size() > 0 || !timeline.strikes().isEmpty() || !lives.isEmpty();
     }
 
@@ -458,7 +458,7 @@ public final class ReportedRun {
 
     /// The time from which on a violation was visible; the end of the run if its evidence has no time. If the nodes contradict each
     /// other, later responses to clients add nothing.
-    long visible(Evidence piece) {
+    public long visible(Evidence piece) {
         Stream<Long> records = piece.nodeFacts().stream().flatMap(fact -> recorded(fact).stream());
         Stream<Long> responses =
                 Divergence.RULES.contains(piece.rule())
@@ -470,34 +470,34 @@ public final class ReportedRun {
     }
 
     /// When a node recorded a fact, on the clock of the history.
-    Optional<Long> recorded(NodeFact fact) {
+    public Optional<Long> recorded(NodeFact fact) {
         return facts().map(known -> fact.nanos())
                 .map(nanos -> lineTimes.printed(fact.node(), fact.line(), nanos - originNanos));
     }
 
     /// The same in words; empty if it is unknown.
-    String timeOf(NodeFact fact) {
+    public String timeOf(NodeFact fact) {
         return recorded(fact)
                 .map(nanos -> fact.line() == null ? Descriptions.at(nanos) : timeOfLine(nanos))
                 .orElse("");
     }
 
-    String timeOfLine(long nanos) {
+    public String timeOfLine(long nanos) {
         return hasLateLogs()
                 ? String.format(Locale.ROOT, "≈%.2f s", nanos / 1e9)
                 : Descriptions.at(nanos);
     }
 
-    long recorded(Applied entry) {
+    public long recorded(Applied entry) {
         return lineTimes.printed(entry.node(), entry.line(), entry.nanos() - originNanos);
     }
 
-    long recorded(String node, NodeEvent event) {
+    public long recorded(String node, NodeEvent event) {
         return lineTimes.printed(node, event.line(), event.nanos() - originNanos);
     }
 
     /// Remarks on the record, and on the first violation if that was seen during the load.
-    List<String> notes() {
+    public List<String> notes() {
         List<String> notes = new ArrayList<>(history.notes());
         nodes.forEach(node -> node.notes().forEach(note -> notes.add(node.node() + ": " + note)));
         if (logs != null) {

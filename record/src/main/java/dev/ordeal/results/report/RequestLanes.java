@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The operations that touched the evidence side by side, each with the calls that were made for it, and time from top to bottom.
-final class RequestLanes {
+public final class RequestLanes {
     private static final int MAX_CALLS_PER_LANE = 150;
 
     /// So many calls fit on the first screen.
@@ -75,8 +75,8 @@ final class RequestLanes {
         }
     }
 
-    record Page(List<String> lanes, List<Row> rows, List<String> notes) {
-        Page withoutFolded() {
+    public record Page(List<String> lanes, List<Row> rows, List<String> notes) {
+        public Page withoutFolded() {
             return new Page(lanes, rows.stream().filter(row -> !row.folded).toList(), notes);
         }
     }
@@ -87,13 +87,13 @@ final class RequestLanes {
     private final @Nullable ServiceCall closing;
     private final List<RequestLane> lanes;
     private final List<Hold> holds;
-    final Conflicts conflicts;
+    public final Conflicts conflicts;
     private final CallTexts texts;
     private final List<Row> rows = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
     /// Empty if no calls were traced for the evidence. For a replicated system, a client's own HTTP request says no more than its operation.
-    static Optional<RequestLanes> of(ReportedRun run, Damage damage) {
+    public static Optional<RequestLanes> of(ReportedRun run, Damage damage) {
         List<RequestLane> lanes = lanes(run, damage);
         boolean hasCalls =
                 lanes.stream()
@@ -319,16 +319,16 @@ final class RequestLanes {
     }
 
     /// Whether the first screen has room for more.
-    boolean isShort() {
+    public boolean isShort() {
         return lanes.size() == 1 || rows.stream().filter(row -> !row.folded).count() < MAX_SHORT;
     }
 
-    Page page() {
+    public Page page() {
         return new Page(lanes.stream().map(RequestLane::heading).toList(), rows, notes);
     }
 
     /// The most important rows for a terminal, each indented by its lane.
-    List<String> lines(int max) {
+    public List<String> lines(int max) {
         return rows.reversed().stream()
                 .filter(row -> !row.folded)
                 // The cause lists the faults too.

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Names `--fixed-keys` if a key was found empty after it had retired. A store whose keys expire does that by design.
-final class RetiredKeyAdvice {
+public final class RetiredKeyAdvice {
     /// The record does not name the retired keys. A key counts as retired if it missed so many of its turns to be changed.
     private static final int MISSED_TURNS = 10;
 
@@ -27,7 +27,7 @@ final class RetiredKeyAdvice {
         healNanos = history.enteredNanos(RunPhase.HEAL);
     }
 
-    static Optional<String> of(History history, Judgement judgement) {
+    public static Optional<String> of(History history, Judgement judgement) {
         long retiredKeys = AgedKeys.countRetired(history);
         if (retiredKeys == 0 || judgement.violated().isEmpty()) {
             return Optional.empty();

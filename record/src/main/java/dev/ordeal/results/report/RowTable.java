@@ -17,13 +17,13 @@ import java.util.stream.Stream;
 /// The rows that violate a check, as a small table.
 ///
 /// @param more how many further rows there are
-record RowTable(List<String> columns, List<List<String>> rows, int more) {
+public record RowTable(List<String> columns, List<List<String>> rows, int more) {
     private static final int MAX_ROWS = 3;
     private static final int MAX_COLUMNS = 8;
     private static final int MAX_CELL = 60;
 
     /// Those of the chosen violation.
-    static Optional<RowTable> of(ReportedRun run) {
+    public static Optional<RowTable> of(ReportedRun run) {
         return run.serialEpisode()
                 .map(episode -> episode.anomaly().contradiction())
                 .flatMap(contradiction ->
@@ -31,7 +31,7 @@ record RowTable(List<String> columns, List<List<String>> rows, int more) {
                 .or(() -> of(run.violation().orElseThrow().evidence()));
     }
 
-    static Optional<RowTable> of(Evidence evidence) {
+    public static Optional<RowTable> of(Evidence evidence) {
         return Optional.ofNullable(evidence.rows()).flatMap(rows -> of(rows.first(), rows.count()));
     }
 
@@ -70,7 +70,7 @@ record RowTable(List<String> columns, List<List<String>> rows, int more) {
     }
 
     /// For a terminal.
-    List<String> lines() {
+    public List<String> lines() {
         List<String> lines =
                 new ArrayList<>(
                         TextTable.align(

@@ -13,17 +13,18 @@ import java.util.stream.Stream;
 /// @param caption names the pair and its fault
 /// @param rows each begins with its field
 /// @param advice how to tolerate it
-record SerialColumns(String caption, List<String> heads, List<List<String>> rows, String advice) {
-    static final String HEADING = "Compared with serial requests";
+public record SerialColumns(
+        String caption, List<String> heads, List<List<String>> rows, String advice) {
+    public static final String HEADING = "Compared with serial requests";
 
     private static final int MAX_ROWS = 40;
     private static final int MAX_TEXT_CELL = 48;
 
-    static List<SerialColumns> allOf(Judgement judgement) {
+    public static List<SerialColumns> allOf(Judgement judgement) {
         return Anomaly.allIn(judgement).stream().map(SerialColumns::of).toList();
     }
 
-    static Optional<?> page(ReportedRun run) {
+    public static Optional<?> page(ReportedRun run) {
         return Optional.of(allOf(run.judgement())).filter(tables -> !tables.isEmpty());
     }
 
@@ -54,7 +55,7 @@ record SerialColumns(String caption, List<String> heads, List<List<String>> rows
     }
 
     /// For a terminal, with at most so many fields.
-    List<String> lines(int maxRows) {
+    public List<String> lines(int maxRows) {
         List<List<String>> table = new ArrayList<>(List.of(heads));
         for (List<String> row : Lists.first(rows, maxRows)) {
             table.add(

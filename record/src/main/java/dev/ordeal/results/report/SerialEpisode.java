@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 /// @param pair a request and the one that overtook it, or its retry. A single request is there twice
 /// @param strike null if it needs none, because it is compared with fewer workers
 /// @param readsNanos when its requests and their jobs had ended
-record SerialEpisode(
+public record SerialEpisode(
         Anomaly anomaly,
         List<Operation> pair,
         Timeline.@Nullable Strike strike,
         Purpose purpose,
         long readsNanos) {
     /// Empty unless the first violation is one of the serial check.
-    static Optional<SerialEpisode> of(ReportedRun run, Judgement judgement) {
+    public static Optional<SerialEpisode> of(ReportedRun run, Judgement judgement) {
         if (!judgement.violated().getFirst().check().equals(SerialCheck.NAME)) {
             return Optional.empty();
         }
@@ -57,7 +57,7 @@ record SerialEpisode(
                 .findFirst();
     }
 
-    List<Timeline.Strike> strikes() {
+    public List<Timeline.Strike> strikes() {
         return Stream.ofNullable(strike).toList();
     }
 
@@ -71,7 +71,7 @@ record SerialEpisode(
     }
 
     /// The check has put its fault at this one call, so it knows no window.
-    String claim() {
+    public String claim() {
         String first = code(pair.getFirst().f());
         if (strike == null) {
             return "It fails if all workers run while %s is processed. With only one of them, it does not."
@@ -101,7 +101,7 @@ record SerialEpisode(
                         strike.triggerEvent().moment());
     }
 
-    String basis() {
+    public String basis() {
         String failed =
                 "Tested by the serial check: it failed on "
                         + Plural.of(anomaly.keys().size(), "key");

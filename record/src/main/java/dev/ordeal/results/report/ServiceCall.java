@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param operation the index of the operation that it serves; negative if that is unknown
 /// @param isGuess whether that operation was inferred from values and times
 /// @param span null if no decoder knows its protocol
-record ServiceCall(
+public record ServiceCall(
         Connection connection,
         String name,
         String request,
@@ -60,7 +60,7 @@ record ServiceCall(
     }
 
     /// False if its protocol is not decoded.
-    boolean is(Predicate<RecordedExchange> property) {
+    public boolean is(Predicate<RecordedExchange> property) {
         return span != null && property.test(span.exchange());
     }
 
@@ -146,11 +146,11 @@ record ServiceCall(
         return reply == null ? Operation.NEVER : reply.receivedNanos;
     }
 
-    String from() {
+    public String from() {
         return connection.from;
     }
 
-    String to() {
+    public String to() {
         return connection.to;
     }
 

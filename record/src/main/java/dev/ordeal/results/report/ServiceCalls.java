@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /// Collects the requests of clients, and the calls between the services of an application. Where no decoder knows a protocol but its messages are text, a message to
 /// the lower port counts as a request, and the next one back as its response.
-final class ServiceCalls {
+public final class ServiceCalls {
     private static final Pattern COMMAND = Pattern.compile("[A-Za-z]{2,}(?= )");
     private static final Pattern REPLICA = Pattern.compile("n\\d+");
 
@@ -41,7 +41,7 @@ final class ServiceCalls {
     }
 
     /// In the order in which they were sent.
-    static List<ServiceCall> of(ReportedRun run) {
+    public static List<ServiceCall> of(ReportedRun run) {
         List<ServiceCall> calls = new ServiceCalls(run).undecoded();
         for (Span span : run.traces().all()) {
             if (!span.exchange().isNoise()) {

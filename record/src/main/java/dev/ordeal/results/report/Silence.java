@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
 /// A service that nobody calls, such as a worker, has stopped making calls.
 ///
 /// @param isTotal false if it went on with other calls, such as those of a timer
-record Silence(ServiceCall lastCall, long untilNanos, boolean isTotal) {
+public record Silence(ServiceCall lastCall, long untilNanos, boolean isTotal) {
     /// A shorter silence may still end with a timeout.
-    static final long MIN_NANOS = 30_000_000_000L;
+    public static final long MIN_NANOS = 30_000_000_000L;
 
     /// The one that began first; empty also if the record has gaps.
-    static Optional<Silence> before(ReportedRun run, long untilNanos) {
+    public static Optional<Silence> before(ReportedRun run, long untilNanos) {
         if (run.traces().leftOut() > 0 || run.messages().gap() >= 0) {
             return Optional.empty();
         }
@@ -83,7 +83,7 @@ record Silence(ServiceCall lastCall, long untilNanos, boolean isTotal) {
                                         || strike.nodes().contains(call.to())));
     }
 
-    String sentence() {
+    public String sentence() {
         String lasted = span(untilNanos - lastCall.sentNanos());
         return isTotal
                 ? "%s went silent: it sent nothing in the %s after %s."

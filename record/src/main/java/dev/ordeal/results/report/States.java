@@ -17,11 +17,11 @@ import java.util.Set;
 
 /// The state after each operation of the judge's orders: witnesses, and the longest orders of violations. It applies the model
 /// again, in O(n) steps.
-final class States {
+public final class States {
     private static final int MAX_ELEMENTS = 100;
 
     /// @param place the position of the operation in the order of its key, from 1
-    record After(int place, String state) {}
+    public record After(int place, String state) {}
 
     private final History history;
     private final BitSet wanted;
@@ -33,11 +33,11 @@ final class States {
     }
 
     /// Empty for operations that are in no order.
-    Optional<After> after(int operation) {
+    public Optional<After> after(int operation) {
         return Optional.ofNullable(states.get(operation));
     }
 
-    static States of(History history, Judgement judgement, BitSet wanted) {
+    public static States of(History history, Judgement judgement, BitSet wanted) {
         States states = new States(history, wanted);
         for (Finding finding : judgement.findings()) {
             String model = finding.details().model();

@@ -53,7 +53,7 @@ public final class Story {
 
     private record Event(long atNanos, Weight weight, String text) {}
 
-    Story(RunFacts facts, ReportedRun run, ChosenViolation violation) {
+    public Story(RunFacts facts, ReportedRun run, ChosenViolation violation) {
         this.facts = facts;
         this.run = run;
         this.violation = violation;
@@ -84,7 +84,7 @@ public final class Story {
     }
 
     /// The story for a reader who sees nothing else.
-    List<String> whole() {
+    public List<String> whole() {
         List<String> lines = new ArrayList<>();
         String nodesAndClients =
                 Plural.of(facts.nodes(), "node") + ", " + Plural.of(facts.clients(), "client");
@@ -109,7 +109,7 @@ public final class Story {
     }
 
     /// The events and the nodes' beliefs, for a reader who has the evidence.
-    List<String> course() {
+    public List<String> course() {
         List<String> lines = new ArrayList<>();
         if (leftOut > 0) {
             lines.add("(left out: " + Plural.of(leftOut, "event") + " of less importance)");

@@ -18,10 +18,10 @@ import java.util.Map;
 /// The strikes of a run, each with what the clients saw of it: the content of `strikes.json`.
 ///
 /// @param strikes empty for records of earlier releases
-record StrikeReport(List<Reach.JudgedStrike> strikes) {
+public record StrikeReport(List<Reach.JudgedStrike> strikes) {
     private static final int MAX_REASONS = 3;
 
-    static StrikeReport of(History history) {
+    public static StrikeReport of(History history) {
         if (StrikeRecord.allIn(history.nemesis()).isEmpty()) {
             // This spares a long run without faults several passes over its operations.
             return new StrikeReport(List.of());
@@ -30,7 +30,7 @@ record StrikeReport(List<Reach.JudgedStrike> strikes) {
     }
 
     /// What the numbers of effective strikes do not tell.
-    List<String> remarks() {
+    public List<String> remarks() {
         Map<String, Integer> uncounted = new LinkedHashMap<>();
         for (Reach.JudgedStrike judged : strikes) {
             if (judged.strike().effective() && judged.gap() != null) {
@@ -55,7 +55,7 @@ record StrikeReport(List<Reach.JudgedStrike> strikes) {
         return remarks;
     }
 
-    void write(RunDirectory directory) throws IOException {
+    public void write(RunDirectory directory) throws IOException {
         if (!strikes.isEmpty()) {
             Folders.replaceFile(
                     directory.path().resolve("strikes.json"),

@@ -78,7 +78,7 @@ public final class TextReport {
         return new ReportedRun(facts, history, nodes, judgement).text();
     }
 
-    static String of(ReportedRun run) {
+    public static String of(ReportedRun run) {
         Judgement judgement = run.judgement();
         Verdict verdict = judgement.verdict();
         TextReport report = new TextReport(run);
@@ -126,7 +126,7 @@ public final class TextReport {
         return report.print();
     }
 
-    static String of(Finding finding, History history) {
+    public static String of(Finding finding, History history) {
         TextReport report = new TextReport(history);
         String sentence = finding.verdict().sentence();
         report.text.append(sentence);
@@ -144,7 +144,8 @@ public final class TextReport {
     }
 
     /// A line for each operation, and then for each record of a node.
-    static List<String> rows(ReportedRun run, List<Integer> operations, List<NodeFact> facts) {
+    public static List<String> rows(
+            ReportedRun run, List<Integer> operations, List<NodeFact> facts) {
         History history = run.history();
         TextReport report = new TextReport(run);
         report.table("  ", operations.stream().map(history::operation).map(report::row).toList());

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Lays out rows as lines of text with aligned columns.
-final class TextTable {
+public final class TextTable {
     private TextTable() {}
 
     /// Returns a line for each row. A column that is empty in all rows is left out.
-    static List<String> align(String indent, List<List<String>> rows) {
+    public static List<String> align(String indent, List<List<String>> rows) {
         List<List<String>> printable =
                 rows.stream().map(row -> row.stream().map(Printable::line).toList()).toList();
         int[] widths = new int[rows.isEmpty() ? 0 : rows.getFirst().size()];

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The faults, leaders and phases of a run over time, from the nemesis events of its history. Events of other tools are left out.
-record Timeline(
+public record Timeline(
         List<Strike> strikes,
         List<Phase> phases,
         List<Leader> leaders,
@@ -51,7 +51,7 @@ record Timeline(
     /// @param effective the result of the probe; null if there was none
     /// @param evidence the text of the first probes
     /// @param skipped why it was not struck; null if it was
-    record Strike(
+    public record Strike(
             int id,
             String fault,
             @JsonIgnore String kind,
@@ -67,7 +67,7 @@ record Timeline(
             @Nullable Boolean effective,
             List<String> evidence,
             @Nullable String skipped) {
-        boolean hits(String node, String kindOfFault) {
+        public boolean hits(String node, String kindOfFault) {
             return skipped == null && nodes.contains(node) && kind.equals(kindOfFault);
         }
 
@@ -77,44 +77,44 @@ record Timeline(
         }
 
         /// `web was killed, before "call LPUSH jobs"`
-        String inWords() {
+        public String inWords() {
             return FaultWords.past(this)
                     + (trigger.isEmpty() ? "" : ", " + triggerEvent().inWords());
         }
 
-        TriggerEvent triggerEvent() {
+        public TriggerEvent triggerEvent() {
             return TriggerEvent.parse(trigger);
         }
 
-        long lastedNanos() {
+        public long lastedNanos() {
             return toNanos - fromNanos;
         }
 
-        boolean takesDown() {
+        public boolean takesDown() {
             return List.of("kill", "power", "stop", "file").contains(kind);
         }
 
         /// Whether one end of a connection does not learn that the other is gone.
-        boolean dropsSilently() {
+        public boolean dropsSilently() {
             return variant.startsWith("silent") || variant.startsWith("forget");
         }
 
         /// Whether it only delays one request, so that another one can overtake it.
         @JsonIgnore
-        boolean isDelayOfOneCall() {
+        public boolean isDelayOfOneCall() {
             return kind.equals("hold") || kind.equals("starve");
         }
 
-        String begins() {
+        public String begins() {
             return "strike %s, %s%s".formatted(id, fault, where.isEmpty() ? "" : ": " + where);
         }
 
-        String ends() {
+        public String ends() {
             return "strike %s, %s, is healed".formatted(id, fault);
         }
 
         @JsonProperty
-        String effect() {
+        public String effect() {
             String probed =
                     effective == null ? "not probed" : effective ? "took effect" : "no effect";
             return skipped == null ? probed : "skipped";
@@ -122,12 +122,12 @@ record Timeline(
     }
 
     /// From the crash of a node until it was ready again.
-    record Outage(long fromNanos, long toNanos) {}
+    public record Outage(long fromNanos, long toNanos) {}
 
-    record Phase(String name, long fromNanos, long toNanos) {}
+    public record Phase(String name, long fromNanos, long toNanos) {}
 
     /// @param leader null if none was seen
-    record Leader(@Nullable String leader, long term, long atNanos) {
+    public record Leader(@Nullable String leader, long term, long atNanos) {
         private static Leader of(NemesisEvent.LeaderSeen event) {
             return new Leader(event.leader(), event.term(), event.timeNanos());
         }
@@ -136,17 +136,17 @@ record Timeline(
     /// A node that ended by itself, or wrote a failure to its log.
     ///
     /// @param excuse why it is no finding; empty: it is one
-    record Failure(String node, String sentence, String excuse, long atNanos) {
+    public record Failure(String node, String sentence, String excuse, long atNanos) {
         private static Failure of(NemesisEvent.NodeFailed event) {
             return new Failure(event.node(), event.sentence(), event.excuse(), event.timeNanos());
         }
 
-        String words() {
+        public String words() {
             return excuse.isEmpty() ? sentence : sentence + " (" + excuse + ")";
         }
     }
 
-    static Timeline of(History history) {
+    public static Timeline of(History history) {
         long end = history.endNanos();
         // The first event of each strike names it. Some events do not name their strike.
         Map<FaultRef, List<NemesisEvent>> strikes =
@@ -190,12 +190,12 @@ record Timeline(
     }
 
     /// The strikes that were not skipped.
-    List<Strike> struck() {
+    public List<Strike> struck() {
         return strikes.stream().filter(strike -> strike.skipped() == null).toList();
     }
 
     /// The outages of a node in the order of time. A strike may take its nodes down one after the other.
-    List<Outage> outages(History history, String node) {
+    public List<Outage> outages(History history, String node) {
         Set<Integer> fatal =
                 strikes.stream()
                         .filter(Strike::takesDown)
@@ -218,7 +218,7 @@ record Timeline(
     }
 
     /// The phase with load; the whole history if it has no phases.
-    Phase load() {
+    public Phase load() {
         String name = RunPhase.LOAD.toString();
         return phases.stream()
                 .filter(phase -> phase.name().equals(name))
@@ -227,7 +227,7 @@ record Timeline(
     }
 
     /// The successful operations per second of the phase with load, to one decimal place.
-    double okPerSecond(History history) {
+    public double okPerSecond(History history) {
         Phase load = load();
         long ok =
                 IntStream.range(0, history.size())

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// Of a long run it has the rows that are nearest to the evidence.
 ///
 /// @param leftOut a sentence for each kind of row of which some are missing
-record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
+public record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
     private static final String CLIENTS = "clients";
     private static final Pattern CLIENT = Pattern.compile("ordeal|program-\\d+");
 
@@ -76,7 +76,7 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
         }
     }
 
-    static TimelineRows of(ReportedRun run) {
+    public static TimelineRows of(ReportedRun run) {
         Set<String> nodes = new TreeSet<>(run.messages().nodes());
         run.lives.forEach(life -> nodes.add(life.node()));
         run.logLines().lines().forEach(line -> nodes.add(line.node()));
@@ -279,7 +279,7 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
     }
 
     /// With an ellipsis in place of binary bytes.
-    static String text(RecordedMessage message) {
+    public static String text(RecordedMessage message) {
         return BINARY.matcher(MessageDiagram.text(message)).replaceAll("…");
     }
 

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 ///
 /// @param timing the words before the event, with their last space; all words if it names no event
 /// @param event without the size of the message; empty if it names none
-record TriggerEvent(String timing, String event) {
+public record TriggerEvent(String timing, String event) {
     static final String ANSWER = "answer *";
 
     private static final Set<String> DISK_CALLS =
@@ -22,7 +22,7 @@ record TriggerEvent(String timing, String event) {
             Pattern.compile("send (to|from) :\\d+ ([A-Za-z]{2,})");
 
     /// An event without a timing.
-    static TriggerEvent of(String event) {
+    public static TriggerEvent of(String event) {
         return new TriggerEvent("", event);
     }
 
@@ -32,11 +32,11 @@ record TriggerEvent(String timing, String event) {
                 parts[0], parts.length < 2 ? "" : parts[1].replaceFirst("( <\\d+)?\"$", ""));
     }
 
-    boolean isReply() {
+    public boolean isReply() {
         return verb().equals("reply");
     }
 
-    boolean isDiskCall() {
+    public boolean isDiskCall() {
         return DISK_CALLS.contains(verb());
     }
 
@@ -55,12 +55,12 @@ record TriggerEvent(String timing, String event) {
     }
 
     /// For the sentence of a cause: ``before `UPDATE seats` ``.
-    String moment() {
+    public String moment() {
         return timing + (event.isEmpty() ? "" : name());
     }
 
     /// The same without the timing.
-    String name() {
+    public String name() {
         if (event.equals(ANSWER)) {
             return "the response to the client";
         }
@@ -76,12 +76,12 @@ record TriggerEvent(String timing, String event) {
     }
 
     /// Whether this event is the response to the call with this name.
-    boolean isReplyTo(String call) {
+    public boolean isReplyTo(String call) {
         return event.equals(REPLY + call);
     }
 
     /// Whether this event is the sending of the call with this name.
-    boolean isSendingOf(String call) {
+    public boolean isSendingOf(String call) {
         Matcher text = TEXT_MESSAGE.matcher(event);
         return event.equals(CALL + call)
                 || (text.matches() && text.group(1).equals("to") && text.group(2).equals(call));

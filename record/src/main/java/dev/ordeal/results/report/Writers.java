@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /// Finds the operations that wrote the values that the evidence of violations reads.
-final class Writers {
+public final class Writers {
     private static final int MAX_SENTENCES = 6;
 
     private final History history;
@@ -30,7 +30,7 @@ final class Writers {
     /// Where a value that was read comes from.
     ///
     /// @param words `5 is from #12`
-    record Source(Operation writer, String words) {}
+    public record Source(Operation writer, String words) {}
 
     Writers(History history, List<Finding> violated) {
         this.history = history;
@@ -51,7 +51,7 @@ final class Writers {
     }
 
     /// A sentence for each value that a piece of evidence reads, and whose writer it lacks.
-    List<String> beside(Evidence piece) {
+    public List<String> beside(Evidence piece) {
         return piece.operations().stream()
                 .flatMap(reader -> sources(history.operation(reader)).stream())
                 .filter(source -> !piece.operations().contains(source.writer.index()))
@@ -74,7 +74,7 @@ final class Writers {
     }
 
     /// A source for each value that the operation read and another one wrote.
-    List<Source> sources(Operation reader) {
+    public List<Source> sources(Operation reader) {
         return Access.reads(reader).stream()
                 .distinct()
                 .flatMap(read -> source(reader, read).stream())

@@ -19,12 +19,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// From the rows of a violation to the statements that wrote them, and what a report then claims.
-final class DamageTest {
-    static final String ROW = "{\"event\":\"concert-1\",\"seat\":3}";
+public final class DamageTest {
+    public static final String ROW = "{\"event\":\"concert-1\",\"seat\":3}";
 
     @TempDir private Path folder;
 
-    static TestedCause tested(String check, int failedWithoutFault) {
+    public static TestedCause tested(String check, int failedWithoutFault) {
         return new TestedCause(
                 check,
                 List.of(0, 1),

@@ -23,17 +23,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the record of a system that has only logs, and judges it. Times are in milliseconds.
-final class LoggedRun {
+public final class LoggedRun {
     private static final long MILLI = 1_000_000;
     private static final List<String> NODES = List.of("n1", "n2", "n3");
 
     /// Facts are dated when the log is polled.
     private static final long POLL_MILLIS = 40;
 
-    final RunDirectory directory;
+    public final RunDirectory directory;
     private final Map<Long, String> history = new TreeMap<>();
 
-    LoggedRun(Path folder) throws IOException {
+    public LoggedRun(Path folder) throws IOException {
         directory = new RunDirectory(folder);
         for (String node : NODES) {
             Files.createDirectories(directory.node(node));
@@ -41,22 +41,22 @@ final class LoggedRun {
     }
 
     /// @param fields JSON with single quotes
-    void event(long at, String fields) {
+    public void event(long at, String fields) {
         history.put(at, ("{'time':" + at * MILLI + "," + fields + "}").replace('\'', '"'));
     }
 
-    void operation(long at, String node, String f, @Nullable Integer value) {
+    public void operation(long at, String node, String f, @Nullable Integer value) {
         String fields = "'process':%s,'f':'%s','key':'k','node':'%s',".formatted(at, f, node);
         event(at, fields + "'type':'invoke','value':" + (f.equals("read") ? null : value));
         event(at + 5, fields + "'type':'ok','value':" + value);
     }
 
-    void nemesis(long at, String f, String value) {
+    public void nemesis(long at, String f, String value) {
         event(at, "'process':'nemesis','type':'info','f':'%s','value':{%s}".formatted(f, value));
     }
 
     /// The strike lasts 10 ms, and its id is its time.
-    void strike(long at, String kind, String variant, String node) {
+    public void strike(long at, String kind, String variant, String node) {
         String fields =
                 "'strike':%s,'fault':'%s %s','nodes':['%s'],'phase':"
                         .formatted(at, kind, variant, node);
@@ -64,12 +64,12 @@ final class LoggedRun {
         nemesis(at + 10, kind, fields + "'heal'");
     }
 
-    void log(long at, String node, String line) throws IOException {
+    public void log(long at, String node, String line) throws IOException {
         Path log = append(directory.node(node).resolve("node.log"), line);
         append(log.resolveSibling("node.log.times"), at * MILLI + " " + Files.size(log));
     }
 
-    void leads(long at, String node, int term) throws IOException {
+    public void leads(long at, String node, int term) throws IOException {
         fact(
                 at,
                 node,
@@ -78,7 +78,7 @@ final class LoggedRun {
     }
 
     /// The line has no term.
-    void applies(long at, String node, int index, int value) throws IOException {
+    public void applies(long at, String node, int index, int value) throws IOException {
         fact(
                 at,
                 node,
@@ -106,7 +106,7 @@ final class LoggedRun {
                 StoredJson.JSON.writeValueAsString(fact));
     }
 
-    void message(long at, String from, String to, String text) throws IOException {
+    public void message(long at, String from, String to, String text) throws IOException {
         append(
                 directory.messages(),
                 StoredJson.JSON.writeValueAsString(
@@ -120,7 +120,7 @@ final class LoggedRun {
     }
 
     /// Runs one check, and writes the reports.
-    ReportedRun report(String cluster, String check) {
+    public ReportedRun report(String cluster, String check) {
         nemesis(5_000, "phase", "'phase':'end'");
         RunFacts facts =
                 new RunFacts(
@@ -169,7 +169,7 @@ final class LoggedRun {
     }
 
     /// n1 leads, and n2 answers a read before it has applied the last write.
-    LoggedRun withStaleRead() throws IOException {
+    public LoggedRun withStaleRead() throws IOException {
         leads(10, "n1", 1);
         operation(100, "n1", "write", 7);
         applies(102, "n1", 1, 7);
@@ -181,7 +181,7 @@ final class LoggedRun {
         return this;
     }
 
-    LoggedRun withFastClock() {
+    public LoggedRun withFastClock() {
         strike(150, "clock", "fast", "n2");
         nemesis(159, "strike-impact", "'id':150,'clockRate':6.0,'clockOffsetNanos':50000000");
         return this;

@@ -11,9 +11,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class MessageDiagramTest {
+public final class MessageDiagramTest {
     /// Those of the tiny run, in which n1 is cut off and misses a write.
-    static final String MESSAGES =
+    public static final String MESSAGES =
             """
             {"sent":600000000,"arrived":600300000,"from":"n2","fromPort":40000,"to":"n3","toPort":9000,"bytes":4,"text":"idle"}
             {"sent":900100000,"arrived":900400000,"from":"ordeal","fromPort":40001,"to":"n2","toPort":8000,"bytes":8,"text":"set x v2"}
@@ -30,7 +30,7 @@ final class MessageDiagramTest {
     @TempDir Path folder;
 
     /// The tiny run with these messages.
-    static ReportedRun run(Path folder, String messages) throws IOException {
+    public static ReportedRun run(Path folder, String messages) throws IOException {
         RunDirectory directory = new RunDirectory(folder);
         Files.createDirectories(directory.nodes());
         Files.writeString(directory.messages(), messages);

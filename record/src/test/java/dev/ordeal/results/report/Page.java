@@ -15,12 +15,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The page of a report, with what it was made from.
-record Page(String html, History history, Judgement judgement) {
-    static final Pattern ELEMENT_OF_SCRIPT =
+public record Page(String html, History history, Judgement judgement) {
+    public static final Pattern ELEMENT_OF_SCRIPT =
             Pattern.compile(
                     "<script([^>]*)>(.*?)</script>", Pattern.DOTALL | Pattern.CASE_INSENSITIVE);
 
-    static Page judged(History history, String check) {
+    public static Page judged(History history, String check) {
         RunRecord run = new RunRecord(history, List.of(), List.of(check), Expectations.none());
         // On a busy machine, an explanation takes longer than users would wait for it.
         Bounds patient = Bounds.defaults().withExplainTime(Duration.ofMinutes(2));
@@ -28,7 +28,7 @@ record Page(String html, History history, Judgement judgement) {
         return new Page(HtmlReport.of(null, history, List.of(), judgement), history, judgement);
     }
 
-    JsonNode data() throws IOException {
+    public JsonNode data() throws IOException {
         Matcher script = ELEMENT_OF_SCRIPT.matcher(html);
         while (script.find()) {
             if (script.group(1).contains("application/json")) {
@@ -39,7 +39,7 @@ record Page(String html, History history, Judgement judgement) {
     }
 
     /// The page for readers without scripts.
-    String text() {
+    public String text() {
         return html.replaceAll("(?s)<script.*?</script>|<style>.*?</style>|<!--.*?-->", "");
     }
 }

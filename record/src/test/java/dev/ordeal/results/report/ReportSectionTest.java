@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Sections of another jar are found by their lines in `META-INF/services`.
-final class ReportSectionTest {
+public final class ReportSectionTest {
     /// A section whose script would end its own element.
     public static final class Escaping implements ReportSection {
         @Override
@@ -46,7 +46,7 @@ final class ReportSectionTest {
     @TempDir Path folder;
 
     /// The page of a run, with these sections on the class path in addition to ours.
-    static String page(Path folder, Class<?>... sections) throws IOException {
+    public static String page(Path folder, Class<?>... sections) throws IOException {
         Path jar = folder.resolve("jar");
         Path services = Files.createDirectories(jar.resolve("META-INF/services"));
         Files.writeString(

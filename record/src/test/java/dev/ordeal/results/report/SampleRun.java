@@ -36,14 +36,14 @@ import org.jspecify.annotations.Nullable;
 /// Generates the record of a run, with the same files as a real one: registers behind a leader, with elections, partitions, kills
 /// and pauses. It is linearizable by construction; with `staleReads`, an isolated leader continues to answer reads from its old
 /// state. The same seed writes the same files.
-final class SampleRun {
+public final class SampleRun {
     private static final long SECOND = 1_000_000_000L;
     private static final long TIMEOUT = SECOND;
     private static final long ORIGIN = 5_000_000_000_000L;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// @param oddValues writes values that would break a careless page, terminal or XML file
-    record Shape(
+    public record Shape(
             int nodes,
             int clients,
             int seconds,
@@ -52,15 +52,15 @@ final class SampleRun {
             boolean staleReads,
             boolean oddValues,
             long seed) {
-        static Shape small() {
+        public static Shape small() {
             return new Shape(5, 5, 30, 100, 5, false, false, 42);
         }
 
-        Shape withStaleReads() {
+        public Shape withStaleReads() {
             return new Shape(nodes, clients, seconds, rate, keys, true, oddValues, seed);
         }
 
-        Shape withOddValues() {
+        public Shape withOddValues() {
             return new Shape(nodes, clients, seconds, rate, keys, staleReads, true, seed);
         }
     }
@@ -97,7 +97,7 @@ final class SampleRun {
     }
 
     /// Writes the run's folder below `results`.
-    static RunDirectory write(Path results, Shape shape) {
+    public static RunDirectory write(Path results, Shape shape) {
         RunDirectory directory =
                 RunDirectory.create(
                         results,
@@ -123,21 +123,21 @@ final class SampleRun {
         return directory;
     }
 
-    static History history(RunDirectory directory) {
+    public static History history(RunDirectory directory) {
         return Histories.read(directory.history());
     }
 
-    static List<NodeStreams> nodes(RunDirectory directory) {
+    public static List<NodeStreams> nodes(RunDirectory directory) {
         return directory.nodeNames().stream()
                 .map(name -> NodeStreams.read(name, directory.node(name)))
                 .toList();
     }
 
-    static RunFacts facts(Shape shape) {
+    public static RunFacts facts(Shape shape) {
         return facts(shape, "process");
     }
 
-    static RunFacts facts(Shape shape, String cluster) {
+    public static RunFacts facts(Shape shape, String cluster) {
         return new RunFacts(
                 "register",
                 "ordeal-raft",
@@ -163,7 +163,7 @@ final class SampleRun {
     }
 
     /// Finds the violations in the reads of each key directly: a read of a value that a later, finished write had replaced.
-    static Judgement judge(History history) {
+    public static Judgement judge(History history) {
         List<Evidence> evidence = new ArrayList<>();
         Map<Object, List<Operation>> byKey = new LinkedHashMap<>();
         for (Operation o : history.operations()) {

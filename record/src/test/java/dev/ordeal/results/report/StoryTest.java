@@ -21,12 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class StoryTest {
+public final class StoryTest {
     private static final long MILLI = 1_000_000;
 
     @TempDir Path folder;
 
-    static RunFacts facts(@Nullable String bug) {
+    public static RunFacts facts(@Nullable String bug) {
         return new RunFacts(
                 "register",
                 "ordeal-raft",

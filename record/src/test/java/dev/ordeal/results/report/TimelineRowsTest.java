@@ -13,11 +13,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class TimelineRowsTest {
+public final class TimelineRowsTest {
     @TempDir private Path folder;
 
     /// Writes a log whose lines are a millisecond apart.
-    static void log(Path run, String node, long firstNanos, List<String> lines) throws IOException {
+    public static void log(Path run, String node, long firstNanos, List<String> lines)
+            throws IOException {
         Path directory = Files.createDirectories(new RunDirectory(run).node(node));
         long nanos = SampleRun.facts(SampleRun.Shape.small()).originNanos() + firstNanos;
         List<String> times = new ArrayList<>();

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// A small readable run with one example of everything in a report.
-final class TinyRun {
-    static final String HISTORY =
+public final class TinyRun {
+    public static final String HISTORY =
             """
             {"index":0,"time":0,"process":"nemesis","type":"info","f":"phase","value":{"phase":"load"}}
             {"index":1,"time":1000000,"process":1,"type":"invoke","f":"write","key":"x","value":"v1","node":"n2","command":"c1-1"}
@@ -43,11 +43,11 @@ final class TinyRun {
 
     private TinyRun() {}
 
-    static History history(Path folder) {
+    public static History history(Path folder) {
         return history(folder, HISTORY);
     }
 
-    static History history(Path folder, String lines) {
+    public static History history(Path folder, String lines) {
         try {
             return Histories.read(Files.writeString(folder.resolve("history.jsonl"), lines));
         } catch (IOException e) {
@@ -55,7 +55,7 @@ final class TinyRun {
         }
     }
 
-    static Judgement judgement() {
+    public static Judgement judgement() {
         Details details =
                 new Details(
                         null,

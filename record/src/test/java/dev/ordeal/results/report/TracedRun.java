@@ -21,10 +21,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A record of two overlapping purchases, #0 and #1, to which a test adds calls. Times are in milliseconds, and each hop takes one.
-final class TracedRun {
+public final class TracedRun {
     private static final long MILLI = 1_000_000;
 
-    final List<String> lines = new ArrayList<>(List.of("{\"credential\":\"t0ken-of-the-buyer\"}"));
+    public final List<String> lines =
+            new ArrayList<>(List.of("{\"credential\":\"t0ken-of-the-buyer\"}"));
 
     private final List<Finding> otherFindings = new ArrayList<>();
     private String violatedCheck = "seats";
@@ -34,7 +35,7 @@ final class TracedRun {
     private @Nullable OffendingRows rows;
 
     /// The service `web` reads them with these threads.
-    TracedRun(int firstThread, int secondThread) {
+    public TracedRun(int firstThread, int secondThread) {
         exchange(
                 10,
                 90,
@@ -56,7 +57,7 @@ final class TracedRun {
     }
 
     /// Both read the same count, and write it back.
-    TracedRun withRace(int firstThread, int secondThread, String secondResponse) {
+    public TracedRun withRace(int firstThread, int secondThread, String secondResponse) {
         query(12, 30, "web", firstThread, "SELECT event", "sold=2");
         query(22, 40, "web", secondThread, "SELECT event", "sold=2");
         query(31, 50, "web", firstThread, "UPDATE event SET sold = 3", "UPDATE 1");
@@ -64,18 +65,19 @@ final class TracedRun {
         return this;
     }
 
-    void query(long sent, long received, String from, int thread, String request, String response) {
+    public void query(
+            long sent, long received, String from, int thread, String request, String response) {
         exchange(sent, received, from, thread, "db", 50, request, response);
     }
 
     /// A query of `web` that the database reads late.
-    void heldQuery(long sent, long read, int thread, String request, String response) {
+    public void heldQuery(long sent, long read, int thread, String request, String response) {
         query(sent, read + 4, "web", thread, request, response);
         lines.add(lines.removeLast().replace("\"read\":" + (sent + 1), "\"read\":" + read));
     }
 
     /// A publish without confirms, as the recorder writes it.
-    void publish(long sent, int thread, boolean isRead) {
+    public void publish(long sent, int thread, boolean isRead) {
         ObjectNode line = StoredJson.JSON.createObjectNode();
         line.put("protocol", "amqp").put("from", "web").put("to", "broker");
         line.put("sent", sent * MILLI).put("sentBy", thread).put("oneWay", true);
@@ -108,7 +110,7 @@ final class TracedRun {
     }
 
     /// Adds #2, which writes to the event, and #3, which reads this table. Only these two are then the evidence.
-    TracedRun withEvidenceReading(String table) {
+    public TracedRun withEvidenceReading(String table) {
         exchange(110, 130, "client", 100, "web", 1, "POST /close", "200");
         query(112, 120, "web", 1, "UPDATE event SET open = false", "UPDATE 1");
         exchange(210, 230, "client", 100, "web", 1, "GET /count", "200 3");
@@ -125,7 +127,7 @@ final class TracedRun {
     }
 
     /// Adds a check that reads this table and finds this row, which is then the only evidence. It also makes the run one of an application.
-    TracedRun withRowIn(String table, String row) {
+    public TracedRun withRowIn(String table, String row) {
         query(212, 220, "client", 100, "SELECT " + table, "1 row");
         laterOperations +=
                 """
@@ -139,7 +141,7 @@ final class TracedRun {
     }
 
     /// Adds #2, which gets no answer, and makes the violation an application's lack of progress.
-    TracedRun withStuckPurchase() {
+    public TracedRun withStuckPurchase() {
         laterOperations +=
                 """
                 {"time":209000000,"process":0,"type":"invoke","f":"buy","node":"web"}
@@ -152,7 +154,7 @@ final class TracedRun {
     }
 
     /// Adds a second check that is violated.
-    TracedRun alsoViolating(String check) {
+    public TracedRun alsoViolating(String check) {
         otherFindings.add(
                 new Finding(
                         check,
@@ -162,7 +164,7 @@ final class TracedRun {
     }
 
     /// Adds a fault of `web`.
-    TracedRun withFault(String fault, long from, long to) {
+    public TracedRun withFault(String fault, long from, long to) {
         String event =
                 "{\"time\":%s,\"process\":\"nemesis\",\"type\":\"info\",\"f\":\"%s\",\"value\":{\"strike\":%s,\"phase\":\"%s\",\"fault\":\"%s\",\"nodes\":[\"web\"]}}\n";
         String kind = fault.split(" ", 2)[0];
@@ -173,7 +175,7 @@ final class TracedRun {
     }
 
     /// The seat 3 sold twice: #0 is held back before its INSERT, and #1 overtakes it.
-    static TracedRun ofSeatSoldTwice(String event) {
+    public static TracedRun ofSeatSoldTwice(String event) {
         TracedRun run = new TracedRun(1, 2);
         run.query(12, 14, "web", 1, "SELECT seats WHERE event = '" + event + "'", "max=2");
         run.query(22, 25, "web", 2, "SELECT seats WHERE event = '" + event + "'", "max=2");
@@ -193,7 +195,7 @@ final class TracedRun {
     }
 
     /// Writes the reports too.
-    ReportedRun report(Path folder, String sentence) throws IOException {
+    public ReportedRun report(Path folder, String sentence) throws IOException {
         RunDirectory directory = new RunDirectory(folder);
         for (String node : List.of("web", "db", "worker")) {
             Files.createDirectories(directory.node(node));

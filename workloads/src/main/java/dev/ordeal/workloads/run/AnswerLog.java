@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Remembers which kinds of operation were answered, and which keys still owe an answer.
-final class AnswerLog {
+public final class AnswerLog {
     /// A kind of operation on one key. Test commands have no key.
-    record Target(String f, @Nullable String key) {}
+    public record Target(String f, @Nullable String key) {}
 
     private record Failure(Target target, long endedNanos, CallResult result) {}
 
@@ -53,19 +53,19 @@ final class AnswerLog {
     }
 
     /// Lets a key owe no answer.
-    void forget(String key) {
+    public void forget(String key) {
         failures.keySet().removeIf(target -> key.equals(target.key));
     }
 
     /// Whether some operation has last got an error of GraphQL.
-    boolean hasGraphQlError() {
+    public boolean hasGraphQlError() {
         return failures.values().stream()
                 .anyMatch(failure ->
                         failure.result.responses().errorKind() == ErrorKind.GRAPHQL_ERROR);
     }
 
     /// For each kind that worked before this time and not since, the target of its last failure, unless that was a rejection.
-    List<Target> stuckKinds(long sinceNanos) {
+    public List<Target> stuckKinds(long sinceNanos) {
         Map<String, Failure> last = new LinkedHashMap<>();
         failures.values().forEach(failure -> last.put(failure.target.f, failure));
         return last.values().stream()
@@ -82,7 +82,7 @@ final class AnswerLog {
     }
 
     /// The targets that still owe an answer, although their kind was answered since this time.
-    List<Target> stuckKeys(long sinceNanos) {
+    public List<Target> stuckKeys(long sinceNanos) {
         return failures.values().stream()
                 .filter(failure ->
                         answeredNanos.getOrDefault(failure.target.f, Long.MIN_VALUE) >= sinceNanos)
@@ -93,7 +93,7 @@ final class AnswerLog {
     }
 
     /// The kinds that have worked before, and failed since this time other than by a rejection.
-    Set<String> failingKinds(long sinceNanos) {
+    public Set<String> failingKinds(long sinceNanos) {
         return failures.values().stream()
                 .filter(failure -> failure.endedNanos >= sinceNanos && !isRejection(failure))
                 .map(failure -> failure.target.f)

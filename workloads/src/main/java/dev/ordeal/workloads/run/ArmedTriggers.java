@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// The events for which the strikes of a run wait.
-final class ArmedTriggers {
+public final class ArmedTriggers {
     private record Awaited(Trigger trigger, long fromNanos) {}
 
     private final Cluster cluster;
@@ -18,7 +18,7 @@ final class ArmedTriggers {
     private final Map<Awaited, CompletableFuture<Optional<NodeId>>> armed = new HashMap<>();
 
     /// @param over completes at the end of the load
-    ArmedTriggers(Cluster cluster, CompletableFuture<Void> over) {
+    public ArmedTriggers(Cluster cluster, CompletableFuture<Void> over) {
         this.cluster = cluster;
         this.over = over;
     }
@@ -31,7 +31,7 @@ final class ArmedTriggers {
     }
 
     /// Waits for the event on behalf of one caller, who gives up when `bound` completes.
-    CompletableFuture<Optional<NodeId>> awaitReached(
+    public CompletableFuture<Optional<NodeId>> awaitReached(
             Trigger trigger, long fromNanos, CompletableFuture<?> bound) {
         CompletableFuture<Optional<NodeId>> reached = new CompletableFuture<>();
         Cancellable breakpoint =

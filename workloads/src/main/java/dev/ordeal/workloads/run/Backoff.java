@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// Exponential backoff for test commands, by node. A command that meets an outage tests nothing, but costs as much as any other.
-final class Backoff {
+public final class Backoff {
     private static final long MIN_NANOS = 250_000_000L;
 
     /// A longer pause would miss the moments just after a recovery.
@@ -16,13 +16,13 @@ final class Backoff {
 
     private final Map<NodeId, Pause> pauses = new HashMap<>();
 
-    boolean allows(NodeId node, long nowNanos) {
+    public boolean allows(NodeId node, long nowNanos) {
         Pause pause = pauses.get(node);
         return pause == null || nowNanos >= pause.fromNanos + pause.lengthNanos;
     }
 
     /// Commands that ran in parallel and end within one pause count as one.
-    void note(NodeId node, Completion completion, long nowNanos) {
+    public void note(NodeId node, Completion completion, long nowNanos) {
         if (!(completion instanceof Completion.Unknown)) {
             pauses.remove(node);
         } else if (allows(node, nowNanos)) {

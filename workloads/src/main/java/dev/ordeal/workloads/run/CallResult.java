@@ -12,29 +12,29 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// How an operation ended: its outcome, and the application's responses.
-record CallResult(Completion completion, Responses responses) {
+public record CallResult(Completion completion, Responses responses) {
     private static final Pattern NOT_LEADER =
             Pattern.compile(
                     "(?i)(\\bno|not|isn't).{0,5}(leader|primary|master)|to.?leader|wrong.?leader|leadership");
 
     /// Whether the error says that the node does not lead, in one of the usual wordings.
-    boolean saysNotLeader() {
+    public boolean saysNotLeader() {
         String error = error();
         return error != null && NOT_LEADER.matcher(error).find();
     }
 
     /// Also a flow that was refused halfway has got a regular answer.
-    boolean isAnswerIn(Workload workload) {
+    public boolean isAnswerIn(Workload workload) {
         return workload.isAnswer(completion) || responses.errorKind() == ErrorKind.REFUSED_HALFWAY;
     }
 
-    boolean isRejection() {
+    public boolean isRejection() {
         return responses.errorKind() == ErrorKind.REJECTED;
     }
 
     /// Whether the application did not get to an answer of its own. A client program that reports a definite failure, such as "sold
     /// out", has usually got one.
-    boolean isUnserved() {
+    public boolean isUnserved() {
         return switch (Objects.requireNonNullElse(responses.errorKind(), ErrorKind.OTHER)) {
             case REFUSED_HALFWAY, REJECTED, UNEXPECTED_RESPONSE, GRAPHQL_ERROR -> false;
             case NOT_SERVED -> true;
@@ -42,7 +42,7 @@ record CallResult(Completion completion, Responses responses) {
         };
     }
 
-    @Nullable String error() {
+    public @Nullable String error() {
         return switch (completion) {
             case Completion.Ok done -> null;
             case Completion.Refused refused -> null;
@@ -53,7 +53,7 @@ record CallResult(Completion completion, Responses responses) {
 
     /// What this operation has seen; empty if it did not succeed. A read whose successful response has no value counts as one of an
     /// absent key, because many stores answer that way. It is a guess, so it is only for operations before the load.
-    Optional<Result> seenBy(Operation operation) {
+    public Optional<Result> seenBy(Operation operation) {
         if (completion instanceof Completion.Ok ok) {
             return Optional.of(ok.seen());
         }

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 /// Waits until the log of each node shows an entry that is at least as new as any that was applied when the wait began.
 /// Meanwhile it keeps writing: a node that has installed a snapshot logs nothing until the next entry, and buffered output
 /// only appears when more follows.
-final class CatchUp {
+public final class CatchUp {
     /// Followers usually learn of the last commit with the next heartbeat.
     private static final long FIRST_WAIT_NANOS = 500_000_000L;
 
@@ -35,14 +35,14 @@ final class CatchUp {
     private long nextWriteNanos;
 
     /// @param key one that was changed after healing, so that further writes hide no loss
-    CatchUp(Workload workload, Cluster cluster, Clients clients, String key) {
+    public CatchUp(Workload workload, Cluster cluster, Clients clients, String key) {
         this.workload = workload;
         this.cluster = cluster;
         this.clients = clients;
         this.key = key;
     }
 
-    static boolean isNeeded(Scenario scenario, Cluster cluster) {
+    public static boolean isNeeded(Scenario scenario, Cluster cluster) {
         return !scenario.rules().has(ReplaySetting.HEALING_IGNORES_FOLLOWERS)
                 && !scenario.spec().workload().name().equals(OwnLoad.TESTS)
                 && cluster.loggedIndexes().values().stream().anyMatch(index -> index >= 0)
@@ -50,7 +50,7 @@ final class CatchUp {
                         .anyMatch(check -> scenario.roleOf(check) == CheckRole.PROGRESS);
     }
 
-    CompletableFuture<Void> run(long boundNanos) {
+    public CompletableFuture<Void> run(long boundNanos) {
         Polling polling = new Polling(cluster.scheduler());
         return cluster.lookAtNodes()
                 .thenCompose(looked -> {

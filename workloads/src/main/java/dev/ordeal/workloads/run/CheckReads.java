@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// One round of the reads of declared checks. Those without an answer are tried again after all others, so one wrong query keeps no other
 /// check from reading.
-final class CheckReads {
+public final class CheckReads {
     private static final long POLL_NANOS = 50_000_000L;
     private static final long RETRY_NANOS = 2_000_000_000L;
 
@@ -41,7 +41,7 @@ final class CheckReads {
     private boolean honoursRetryAfter = true;
 
     /// @param limitNanos the round ends when nothing was answered for this long
-    CheckReads(Clients clients, Scheduler scheduler, long limitNanos) {
+    public CheckReads(Clients clients, Scheduler scheduler, long limitNanos) {
         this.clients = clients;
         this.scheduler = scheduler;
         this.limitNanos = limitNanos;
@@ -75,7 +75,7 @@ final class CheckReads {
         return over;
     }
 
-    static Operation operation(DeclaredCheck.Read read) {
+    public static Operation operation(DeclaredCheck.Read read) {
         return new Operation(read.f(), read.key(), read.values().isEmpty() ? null : read.values());
     }
 

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// The clients of a run, spread over its nodes in turn. It selects one for each operation.
-final class ClientPool implements AutoCloseable {
+public final class ClientPool implements AutoCloseable {
     /// Probes have so many clients of their own at each node. Each connects when it is first needed.
-    static final int PROBE_CLIENTS = 3;
+    public static final int PROBE_CLIENTS = 3;
 
     private final RunSpec spec;
     private final Cluster cluster;
@@ -123,7 +123,7 @@ final class ClientPool implements AutoCloseable {
     }
 
     /// The first [client of episodes][#ofEpisode] that the load does not use. An upgrade has one such client for each node.
-    int firstSpareClient() {
+    public int firstSpareClient() {
         return Math.ceilDiv(shared, nodes.size());
     }
 
@@ -150,7 +150,7 @@ final class ClientPool implements AutoCloseable {
 
     /// Selects one of the clients that are kept in reserve for when the planned ones are busy, if possible at the node of the
     /// preferred client. A node at which a client has just failed to connect gets none, because each would only open another connection.
-    Optional<ClientSlot> selectSpare(int preferred, Operation operation) {
+    public Optional<ClientSlot> selectSpare(int preferred, Operation operation) {
         for (int i = 0; regular < shared && i < nodes.size(); i++) {
             int place = (preferred + i) % nodes.size();
             for (int client = place;
@@ -174,19 +174,19 @@ final class ClientPool implements AutoCloseable {
     }
 
     /// The slot that a client of episodes has at a node that serves the operation, free or not.
-    Optional<ClientSlot> ofEpisode(int client, Operation operation) {
+    public Optional<ClientSlot> ofEpisode(int client, Operation operation) {
         return IntStream.range(client, client + nodes.size())
                 .mapToObj(node -> slots.get(client * nodes.size() + node % nodes.size()))
                 .filter(slot -> cluster.serves(slot.node(), operation.f()))
                 .findFirst();
     }
 
-    Optional<ClientSlot> freeAt(NodeId node) {
+    public Optional<ClientSlot> freeAt(NodeId node) {
         return slots.stream().filter(slot -> slot.free() && slot.node().equals(node)).findFirst();
     }
 
     /// Selects a free client of probes at this node, if possible one that is connected.
-    Optional<ClientSlot> freeForProbe(NodeId node) {
+    public Optional<ClientSlot> freeForProbe(NodeId node) {
         return slots.subList(firstOfProbes, slots.size()).stream()
                 .filter(slot -> slot.free() && slot.node().equals(node))
                 .min(Comparator.comparing(slot -> !slot.isOpen()));
@@ -197,12 +197,12 @@ final class ClientPool implements AutoCloseable {
     }
 
     /// The client that once had this process number; empty if its node does not have the operation.
-    Optional<ClientSlot> ofProcess(long process, String operation) {
+    public Optional<ClientSlot> ofProcess(long process, String operation) {
         return Optional.of(slots.get(Math.floorMod(process, slots.size())))
                 .filter(slot -> cluster.serves(slot.node(), operation));
     }
 
-    boolean hasClientOf(NodeId node) {
+    public boolean hasClientOf(NodeId node) {
         return slots.stream().anyMatch(slot -> slot.node().equals(node));
     }
 

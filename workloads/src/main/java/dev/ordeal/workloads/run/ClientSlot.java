@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// After a failed operation or an unknown outcome it gets a new process number and a new connection. After an unknown outcome,
 /// the operation of the old process stays open for ever, as in Jepsen. After a failure, the session of the old process could have
 /// a gap at its start.
-final class ClientSlot implements AutoCloseable {
+public final class ClientSlot implements AutoCloseable {
     private final int clients;
     private final NodeId home;
     private final BiFunction<NodeId, Long, Connection> connect;
@@ -31,7 +31,7 @@ final class ClientSlot implements AutoCloseable {
         this.connect = connect;
     }
 
-    NodeId node() {
+    public NodeId node() {
         return node;
     }
 
@@ -41,7 +41,7 @@ final class ClientSlot implements AutoCloseable {
     }
 
     /// Call it between operations. A process of the history never changes its node.
-    void moveTo(NodeId other) {
+    public void moveTo(NodeId other) {
         if (connection != null) {
             process += clients;
             close();
@@ -49,11 +49,11 @@ final class ClientSlot implements AutoCloseable {
         node = other;
     }
 
-    long process() {
+    public long process() {
         return process;
     }
 
-    boolean free() {
+    public boolean free() {
         return !busy && !paused;
     }
 

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Sends operations through the [clients of a run][ClientPool], and records their beginnings and ends. It repeats an operation only if
 /// the plan says so.
-final class Clients implements AutoCloseable {
+public final class Clients implements AutoCloseable {
     /// The pause of a client after a failure. A node that is down refuses at once. Without the pause, its clients would take most
     /// operations of the load, and all of them would fail.
     private static final long AFTER_FAILURE_NANOS = 200_000_000L;
@@ -54,7 +54,7 @@ final class Clients implements AutoCloseable {
     private final Recorder recorder;
     private final RunSpec spec;
     private final Cluster cluster;
-    final ClientPool pool;
+    public final ClientPool pool;
 
     /// The open operations, in the order in which they began.
     private final Map<ClientSlot, Call> open = new LinkedHashMap<>();
@@ -62,17 +62,17 @@ final class Clients implements AutoCloseable {
     private final ClientOpener opener;
 
     private final LastSeen seen = new LastSeen();
-    final Retries retries;
+    public final Retries retries;
 
     /// Only of described operations and test commands.
-    final AnswerLog answers;
+    public final AnswerLog answers;
 
     /// The last failure of each node, for a message about a cluster that never worked.
     private final Map<NodeId, String> failures = new TreeMap<>();
 
-    long ok;
-    long failed;
-    long unknown;
+    public long ok;
+    public long failed;
+    public long unknown;
 
     /// The answers to operations that are not reads. Many systems answer reads before they have recovered.
     long answeredChanges;
@@ -87,7 +87,7 @@ final class Clients implements AutoCloseable {
     private @Nullable Padding padding;
 
     /// Creates the clients that a run of this plan needs.
-    static Clients of(Scenario scenario, Cluster cluster, Recorder recorder) {
+    public static Clients of(Scenario scenario, Cluster cluster, Recorder recorder) {
         RunSpec spec = scenario.spec();
         ClientPool pool =
                 new ClientPool(
@@ -104,7 +104,7 @@ final class Clients implements AutoCloseable {
         return clients;
     }
 
-    Clients(RunSpec spec, Cluster cluster, Recorder recorder) {
+    public Clients(RunSpec spec, Cluster cluster, Recorder recorder) {
         this(
                 spec,
                 cluster,
@@ -131,7 +131,7 @@ final class Clients implements AutoCloseable {
     }
 
     /// Lets the clients of a described system notice unreadable answers, and move away from a node that refuses them.
-    void adaptToAnswers(Scenario scenario) {
+    public void adaptToAnswers(Scenario scenario) {
         if (cluster.sessions().isEmpty()) {
             return;
         }
@@ -158,7 +158,7 @@ final class Clients implements AutoCloseable {
     }
 
     /// Tells a system with sessions about this run. Call it before the cluster starts.
-    void beginSessions(RunPlan plan) {
+    public void beginSessions(RunPlan plan) {
         cluster.sessions()
                 .ifPresent(sessions ->
                         sessions.beginRun(
@@ -168,12 +168,12 @@ final class Clients implements AutoCloseable {
     }
 
     /// From now on, all operations go to the keys with this tag, and the history names those.
-    void tagKeys(KeyTag tag) {
+    public void tagKeys(KeyTag tag) {
         keyTag = tag;
     }
 
     /// Lists the keys that a plan of a built-in workload uses.
-    List<String> builtInKeys(RunPlan plan) {
+    public List<String> builtInKeys(RunPlan plan) {
         Workload workload = spec.workload();
         if (workload.own().isPresent()) {
             return List.of();
@@ -195,28 +195,28 @@ final class Clients implements AutoCloseable {
         }
     }
 
-    String failures() {
+    public String failures() {
         List<String> all = new ArrayList<>();
         failures.forEach((node, why) -> all.add(node + ": " + why));
         return all.isEmpty() ? "no node answered" : String.join("; ", all);
     }
 
     /// The node that has last acknowledged a change; empty if none has.
-    Optional<NodeId> lastWriter() {
+    public Optional<NodeId> lastWriter() {
         return Optional.ofNullable(lastWriter);
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return closed;
     }
 
-    boolean idle() {
+    public boolean idle() {
         return open.isEmpty() && opener.count() == 0;
     }
 
     /// Opens the regular clients ahead of the load, if that [is slow][ClientOpener#isSlow]. One that fails tries again for its first
     /// operation.
-    CompletableFuture<Void> openIfSlow() {
+    public CompletableFuture<Void> openIfSlow() {
         List<CompletableFuture<Completion>> outcomes = new ArrayList<>();
         for (ClientSlot slot : opener.isSlow() ? pool.regular() : List.<ClientSlot>of()) {
             if (slot.free() && !slot.hasConnection()) {
@@ -235,29 +235,30 @@ final class Clients implements AutoCloseable {
     }
 
     /// [Selects a client][ClientPool#free] for an operation; empty if none is free, or no more operations may be open.
-    Optional<ClientSlot> free(int preferred, Operation operation) {
+    public Optional<ClientSlot> free(int preferred, Operation operation) {
         return open.size() + opener.count() >= pool.maxOpen()
                 ? Optional.empty()
                 : pool.free(preferred, operation);
     }
 
-    void begin(ClientSlot slot, Operation planned, Consumer<Completion> then) {
+    public void begin(ClientSlot slot, Operation planned, Consumer<Completion> then) {
         begin(slot, planned, List.of(), then);
     }
 
     /// @param again the repetitions of the operation; while its outcome is unknown, the client waits for them
     /// @param then called with the completion, on the scheduler's thread
-    void begin(ClientSlot slot, Operation planned, List<Retry> again, Consumer<Completion> then) {
+    public void begin(
+            ClientSlot slot, Operation planned, List<Retry> again, Consumer<Completion> then) {
         begin(slot, planned, again, Duration.ZERO, result -> then.accept(result.completion()));
     }
 
     /// As [#begin], for a caller that also needs the responses.
-    void send(ClientSlot slot, Operation planned, Consumer<CallResult> then) {
+    public void send(ClientSlot slot, Operation planned, Consumer<CallResult> then) {
         beginPatiently(slot, planned, Duration.ZERO, then);
     }
 
     /// @param extra how much longer than usual the client waits for the answer
-    void beginPatiently(
+    public void beginPatiently(
             ClientSlot slot, Operation planned, Duration extra, Consumer<CallResult> then) {
         begin(slot, planned, List.of(), extra, then);
     }
@@ -339,12 +340,12 @@ final class Clients implements AutoCloseable {
                 : Objects.requireNonNullElse(longTimeout, spec.operationTimeout());
     }
 
-    void waitLonger(Duration timeout) {
+    public void waitLonger(Duration timeout) {
         longTimeout = timeout;
     }
 
     /// Ends [#waitLonger]. Open operations have the usual timeout left, so that one which hangs does not use up the time for healing.
-    void waitAsUsual() {
+    public void waitAsUsual() {
         if (longTimeout != null) {
             longTimeout = null;
             List<Call> waiting = List.copyOf(open.values());
@@ -469,7 +470,7 @@ final class Clients implements AutoCloseable {
     }
 
     /// Ends every open operation with an unknown outcome. One that still waits for its client to open fails.
-    void giveUp() {
+    public void giveUp() {
         List<Call> sent = List.copyOf(open.values());
         opener.giveUp("opening the client timed out when the run moved on");
         giveUp(sent);
@@ -481,7 +482,7 @@ final class Clients implements AutoCloseable {
         }
     }
 
-    void giveUp(ClientSlot slot, String why) {
+    public void giveUp(ClientSlot slot, String why) {
         Call call = open.get(slot);
         if (call == null) {
             opener.giveUp(slot, why);

@@ -8,15 +8,15 @@ import java.util.Optional;
 
 /// How long the current thread has run, and how long it was ready but waited for a CPU. Unlike the load average, this also holds under
 /// the CPU limits of a container. Only Linux tells it; elsewhere both are 0.
-record CpuWait(long runningNanos, long waitingNanos) {
-    static final CpuWait UNKNOWN = new CpuWait(0, 0);
+public record CpuWait(long runningNanos, long waitingNanos) {
+    public static final CpuWait UNKNOWN = new CpuWait(0, 0);
 
     private static final int OVERLOADED_PERCENT = 70;
 
     /// A thread with almost no work mostly waits for an idle CPU to wake up, so the wait must also be this share of the load.
     private static final double MIN_SHARE_OF_LOAD = 0.02;
 
-    static CpuWait read() {
+    public static CpuWait read() {
         try {
             String[] fields =
                     Files.readString(Path.of("/proc/thread-self/schedstat")).split(" ", -1);
@@ -27,7 +27,7 @@ record CpuWait(long runningNanos, long waitingNanos) {
     }
 
     /// @param rate the planned operations per second
-    Optional<Overload> overloadSince(CpuWait earlier, long loadNanos, double rate) {
+    public Optional<Overload> overloadSince(CpuWait earlier, long loadNanos, double rate) {
         long waited = waitingNanos - earlier.waitingNanos;
         long percent = 100 * waited / Math.max(1, waited + runningNanos - earlier.runningNanos);
         // With less than a tenth of its operations, a run would test too little.

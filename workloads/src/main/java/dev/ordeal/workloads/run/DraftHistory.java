@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 /// The history so far, for checks that judge it before the run ends. It can hold back a round of reads until it is known to be the last one.
 public final class DraftHistory {
     /// What a line belongs to.
-    enum Part {
+    public enum Part {
         /// A phase, or an operation of the workload.
         WORKLOAD,
         CHECK_READ,
@@ -37,11 +37,11 @@ public final class DraftHistory {
         }
     }
 
-    void hold() {
+    public void hold() {
         isHolding = true;
     }
 
-    void commit() {
+    public void commit() {
         isHolding = false;
         for (Line line : held) {
             line.event.accept(file);
@@ -51,7 +51,7 @@ public final class DraftHistory {
     }
 
     /// Drops these parts of the held lines, and writes the rest.
-    void drop(Set<Part> parts) {
+    public void drop(Set<Part> parts) {
         held.removeIf(line -> parts.contains(line.part));
         commit();
     }

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /// Sends the requests of episodes, and repeats those that must succeed. A future with a text completes with the problem, if there is one.
-final class EpisodeRequests {
+public final class EpisodeRequests {
     private static final long POLL_NANOS = 50_000_000L;
     private static final long MIN_PAUSE_NANOS = 250_000_000L;
 
@@ -40,7 +40,7 @@ final class EpisodeRequests {
     /// The number of requests so far.
     int sent;
 
-    EpisodeRequests(Workload workload, Cluster cluster, Clients clients, LoadTime load) {
+    public EpisodeRequests(Workload workload, Cluster cluster, Clients clients, LoadTime load) {
         this.workload = workload;
         this.cluster = cluster;
         this.clients = clients;
@@ -55,7 +55,7 @@ final class EpisodeRequests {
     /// Sends a request after its delay, as soon as its client is free.
     ///
     /// @param extraNanos how much longer than usual the client waits for the answer
-    CompletableFuture<CallResult> send(Request request, long extraNanos) {
+    public CompletableFuture<CallResult> send(Request request, long extraNanos) {
         return load.waitFor(request.delayNanos())
                 .thenCompose(due -> sendWhenFree(request, extraNanos));
     }

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /// Carries out the [Episode]s of a plan, one after the other, and writes an [EpisodeRecord] for each.
-final class EpisodeRunner {
+public final class EpisodeRunner {
     private static final long SECOND = 1_000_000_000L;
 
     private static final long RECOVERY_LIMIT_NANOS = 120 * SECOND;
@@ -43,7 +43,7 @@ final class EpisodeRunner {
 
     private final List<Strikes> strikes = new ArrayList<>();
 
-    EpisodeRunner(
+    public EpisodeRunner(
             RunSpec spec,
             Cluster cluster,
             Clients clients,
@@ -62,7 +62,7 @@ final class EpisodeRunner {
     }
 
     /// Completes when the last fault is lifted, with the reason if it could not run all episodes.
-    CompletableFuture<Optional<String>> run(List<Episode> episodes) {
+    public CompletableFuture<Optional<String>> run(List<Episode> episodes) {
         CompletableFuture<Optional<String>> earlier =
                 idle.warmUp().thenApply(warm -> Optional.empty());
         for (int number = 0; number < episodes.size(); number++) {
@@ -77,19 +77,19 @@ final class EpisodeRunner {
     }
 
     /// The keys that need final reads because of the episodes.
-    List<String> keys() {
+    public List<String> keys() {
         return openedKeys.stream().filter(key -> !unknownKeys.contains(key)).toList();
     }
 
-    int sentRequests() {
+    public int sentRequests() {
         return requests.sent;
     }
 
-    List<Strike> made() {
+    public List<Strike> made() {
         return strikes.stream().flatMap(one -> one.made().stream()).toList();
     }
 
-    Optional<String> inForce() {
+    public Optional<String> inForce() {
         return strikes.isEmpty() ? Optional.empty() : strikes.getLast().inForce();
     }
 

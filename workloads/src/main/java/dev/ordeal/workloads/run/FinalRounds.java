@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The end of a run with checks of the user: it reads and waits as its [ReadSchedule] says. The history gets all reads of declared checks,
 /// the operations of the end only from the last round, and a note for each wait.
-final class FinalRounds {
+public final class FinalRounds {
     private final Cluster cluster;
     private final Recorder recorder;
     private final DraftHistory draft;
@@ -32,7 +32,7 @@ final class FinalRounds {
     /// Judges each round, which then includes the operations of the end; null: these run only once.
     private final @Nullable Function<DraftHistory, List<Finding>> programs;
 
-    FinalRounds(
+    public FinalRounds(
             Scenario plan,
             Cluster cluster,
             Recorder recorder,
@@ -51,7 +51,7 @@ final class FinalRounds {
 
     /// @param waited the pause since healing
     /// @param last carries out the operations of the end
-    CompletableFuture<Void> run(Duration waited, Supplier<CompletableFuture<Void>> last) {
+    public CompletableFuture<Void> run(Duration waited, Supplier<CompletableFuture<Void>> last) {
         ReadSchedule schedule = new ReadSchedule(plan, waited, patience.longest());
         return programs == null
                 ? last.get()
@@ -120,7 +120,7 @@ final class FinalRounds {
         return findings;
     }
 
-    static CompletableFuture<Void> sleep(Cluster cluster, Duration time) {
+    public static CompletableFuture<Void> sleep(Cluster cluster, Duration time) {
         cluster.sleepWhenIdle();
         CompletableFuture<Void> over = new CompletableFuture<>();
         var unused = cluster.scheduler().after(time.toNanos(), () -> over.complete(null));
@@ -128,7 +128,7 @@ final class FinalRounds {
     }
 
     /// Writes what a run that was cut has held back.
-    void close() {
+    public void close() {
         draft.commit();
     }
 }

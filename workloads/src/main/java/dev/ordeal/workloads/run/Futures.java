@@ -9,11 +9,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /// Loops whose steps complete later.
-final class Futures {
+public final class Futures {
     private Futures() {}
 
     /// Begins the step for each element when that for the one before has completed.
-    static <T> CompletableFuture<Void> inTurn(
+    public static <T> CompletableFuture<Void> inTurn(
             Collection<T> elements, Function<T, CompletableFuture<?>> step) {
         CompletableFuture<Void> earlier = completedFuture(null);
         for (T element : List.copyOf(elements)) {
@@ -22,7 +22,8 @@ final class Futures {
         return earlier;
     }
 
-    static CompletableFuture<Void> times(int count, Function<Integer, CompletableFuture<?>> step) {
+    public static CompletableFuture<Void> times(
+            int count, Function<Integer, CompletableFuture<?>> step) {
         return inTurn(IntStream.range(0, count).boxed().toList(), step);
     }
 }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The part of a run after its faults: waits until the cluster answers again, makes the final reads, and waits until
 /// the nodes agree. Each step has a time limit, after which the run goes on and the record shows what is missing.
-final class Healing {
+public final class Healing {
     private static final long SECOND = 1_000_000_000L;
 
     /// The number of final reads of each key, if not every node must be read.
@@ -67,7 +67,7 @@ final class Healing {
     /// Final reads of the keys that only episodes or extensions of the load use.
     private final Set<Operation> moreReads = new LinkedHashSet<>();
 
-    Healing(
+    public Healing(
             Scenario scenario,
             Cluster cluster,
             Clients clients,
@@ -114,7 +114,7 @@ final class Healing {
 
     /// Waits for the cluster to answer, makes the final reads, and waits for the nodes to agree. Call it when all faults are lifted
     /// and all nodes have been restarted.
-    CompletableFuture<Void> run() {
+    public CompletableFuture<Void> run() {
         CompletableFuture<Void> reads =
                 scenario.endsWithLoad()
                         ? skipReads()
@@ -126,7 +126,7 @@ final class Healing {
                 .thenCompose(read -> awaitAgreement(scheduler.nanos() + healingNanos));
     }
 
-    void close() {
+    public void close() {
         if (finalRounds != null) {
             finalRounds.close();
         }

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 ///
 /// When a key has reached its [KeyLifetime], the next change of its lane goes to a fresh key. The lane follows only if that change
 /// succeeds. So an outage uses up few keys, and no bank has an opening that might take effect later.
-final class KeyRotation {
+public final class KeyRotation {
     /// The keys of one in so many lanes live long.
     private static final int LONG_LIVED_EVERY = 5;
 
@@ -46,7 +46,7 @@ final class KeyRotation {
     private long reads;
 
     /// The operation to send in place of a planned one, and who needs its outcome.
-    record Routed(Operation operation, Consumer<Completion> onEnd) {
+    public record Routed(Operation operation, Consumer<Completion> onEnd) {
         Routed(Operation operation) {
             this(operation, completion -> {});
         }

@@ -9,24 +9,24 @@ import java.util.random.RandomGenerator;
 /// prefix, and may parse its number.
 ///
 /// @param keptUpTo the keys with a number up to this one keep their names
-record KeyTag(int digits, int keptUpTo) {
+public record KeyTag(int digits, int keptUpTo) {
     private static final int NUMBER_DIGITS = 3;
 
     /// Longer numbers are never kept, and may not fit into an `int`.
     private static final int MAX_KEPT_DIGITS = 9;
 
     /// Draws a tag for all keys.
-    static KeyTag draw(RandomGenerator random) {
+    public static KeyTag draw(RandomGenerator random) {
         return new KeyTag(random.nextInt(100_000, 1_000_000), -1);
     }
 
     /// The same tag for only the keys after the first `count`.
-    KeyTag sparing(int count) {
+    public KeyTag sparing(int count) {
         return new KeyTag(digits, count);
     }
 
     /// Returns the operation on the tagged keys.
-    Operation apply(Operation operation) {
+    public Operation apply(Operation operation) {
         if (operation.f().equals(Operation.TXN)) {
             return Operation.txn(
                     operation.steps().stream()
@@ -42,7 +42,7 @@ record KeyTag(int digits, int keptUpTo) {
 
     /// Returns the tagged name of a key. A name that has the tag stays, because some operations, such as the release of a lock, take
     /// their key from one that was sent.
-    String apply(String key) {
+    public String apply(String key) {
         int start = key.length();
         while (start > 0 && key.charAt(start - 1) >= '0' && key.charAt(start - 1) <= '9') {
             start--;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Polls the nodes for the current leader, and records every change. If the nodes do not record their elections themselves, it also
 /// records when nobody leads.
-final class LeaderWatch {
+public final class LeaderWatch {
     private static final long INTERVAL_NANOS = 250_000_000L;
 
     private final Cluster cluster;
@@ -24,14 +24,14 @@ final class LeaderWatch {
 
     private boolean stopped;
 
-    LeaderWatch(Cluster cluster, Recorder recorder, boolean recordsGaps) {
+    public LeaderWatch(Cluster cluster, Recorder recorder, boolean recordsGaps) {
         this.cluster = cluster;
         this.recorder = recorder;
         this.recordsGaps = recordsGaps;
     }
 
     /// Nobody is known to lead before the first answer.
-    void start() {
+    public void start() {
         recordNoLeader();
         poll();
     }
@@ -93,11 +93,11 @@ final class LeaderWatch {
         gap = false;
     }
 
-    Optional<String> last() {
+    public Optional<String> last() {
         return last.map(leader -> leader.node().name());
     }
 
-    void stop() {
+    public void stop() {
         stopped = true;
     }
 }

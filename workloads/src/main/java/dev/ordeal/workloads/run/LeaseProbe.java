@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// the isolated node.
 ///
 /// A plan asks for this by giving the partition and the clock strike the same [seed][Strike#choice].
-final class LeaseProbe {
+public final class LeaseProbe {
     /// The time between two changes during the failover. The default clients then outlast an election of 300 ms.
     static final long INTERVAL_NANOS = 50_000_000L;
 
@@ -34,7 +34,7 @@ final class LeaseProbe {
     private record Isolation(long choice, NodeId node, long sinceNanos) {}
 
     /// A change whose key is to be read at this node.
-    record ReadBack(NodeId node, Operation change) {}
+    public record ReadBack(NodeId node, Operation change) {}
 
     void noteStruck(Strike strike, Injection injection, long nowNanos) {
         long choice = strike.choice();
@@ -69,20 +69,20 @@ final class LeaseProbe {
     }
 
     /// Whether a client that can make changes may be occupied with this operation.
-    boolean admits(NodeId node, Operation operation, long nowNanos) {
+    public boolean admits(NodeId node, Operation operation, long nowNanos) {
         return isolation == null
                 || hasFailedOver
                 || isolation.node.equals(node)
                 || (!operation.reads() && nowNanos >= nextChangeNanos);
     }
 
-    void noteBegun(NodeId node, Operation operation, long nowNanos) {
+    public void noteBegun(NodeId node, Operation operation, long nowNanos) {
         if (isChangeElsewhere(node, operation, nowNanos)) {
             nextChangeNanos = nowNanos + INTERVAL_NANOS;
         }
     }
 
-    void noteAcknowledged(NodeId node, Operation operation, long beganNanos) {
+    public void noteAcknowledged(NodeId node, Operation operation, long beganNanos) {
         if (isChangeElsewhere(node, operation, beganNanos)) {
             hasFailedOver = true;
             unreadChange = operation;
@@ -97,13 +97,13 @@ final class LeaseProbe {
     }
 
     /// Returns the read of the latest change, which stays due until [#noteReadBack].
-    Optional<ReadBack> dueReadBack() {
+    public Optional<ReadBack> dueReadBack() {
         return isolation == null || unreadChange == null
                 ? Optional.empty()
                 : Optional.of(new ReadBack(isolation.node, unreadChange));
     }
 
-    void noteReadBack() {
+    public void noteReadBack() {
         unreadChange = null;
     }
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// The second phase of a run, in which clients send operations while faults strike. Every load follows the plan's [Timetable]; the
 /// implementations differ in what they do beside it, and in when they end.
-sealed interface Load permits TimedLoad, EpisodeLoad, UpgradeLoad {
+public sealed interface Load permits TimedLoad, EpisodeLoad, UpgradeLoad {
 
     /// Creates the kind of load that the plan describes.
     static Load of(

@@ -6,24 +6,24 @@ import java.util.concurrent.CompletableFuture;
 /// Waits that end with the load.
 ///
 /// @param over completes at the end of the load
-record LoadTime(Scheduler scheduler, CompletableFuture<Void> over) {
-    long nanos() {
+public record LoadTime(Scheduler scheduler, CompletableFuture<Void> over) {
+    public long nanos() {
         return scheduler.nanos();
     }
 
-    boolean isOver() {
+    public boolean isOver() {
         return over.isDone();
     }
 
     /// Completes at this time or at the end of the load, whichever is first.
-    CompletableFuture<Void> waitUntil(long nanos) {
+    public CompletableFuture<Void> waitUntil(long nanos) {
         CompletableFuture<Void> due = new CompletableFuture<>();
         var timer = scheduler.after(nanos - scheduler.nanos(), () -> due.complete(null));
         return due.runAfterEither(over, timer::cancel);
     }
 
     /// Without a delay it is complete already, so that a node which is held at an event stays there.
-    CompletableFuture<Void> waitFor(long delayNanos) {
+    public CompletableFuture<Void> waitFor(long delayNanos) {
         return delayNanos <= 0
                 ? CompletableFuture.completedFuture(null)
                 : waitUntil(nanos() + delayNanos);

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 ///
 /// It is evaluated while the load runs, so it must stay small. Of a long plan it keeps an even sample of the operations of each
 /// node and kind. That only decides whether to strike again; the verdict is that of the whole history.
-final class Outline {
+public final class Outline {
     /// About so many operations are kept, if there are three kinds of them.
     private static final int MAX_OPERATIONS = 200_000;
 
@@ -35,7 +35,7 @@ final class Outline {
     /// The processes whose open operation is kept.
     private final Set<Long> keptProcesses = new HashSet<>();
 
-    Outline(Scenario scenario) {
+    public Outline(Scenario scenario) {
         long series = (long) USUAL_KINDS * scenario.spec().nodes();
         long even = scenario.spec().time().toNanos() / MAX_OPERATIONS * series;
         boolean isLong = scenario.plan().arrivals().size() > MAX_OPERATIONS;
@@ -71,7 +71,7 @@ final class Outline {
         }
     }
 
-    History toHistory() {
+    public History toHistory() {
         return events.toHistory();
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Prolongs a load in real time while the run has [gaps][Gap]: it waits for missing answers, and strikes again.
 /// A run in simulated time starts over with a longer plan instead, so that its stored plan repeats it exactly.
-final class Overtime {
+public final class Overtime {
     private static final long SECOND = 1_000_000_000L;
 
     /// Enough for several slow failovers.
@@ -41,7 +41,7 @@ final class Overtime {
     private long loadStartNanos;
     private long endNanos;
 
-    Overtime(
+    public Overtime(
             Scenario scenario,
             Cluster cluster,
             Recorder recorder,
@@ -60,11 +60,11 @@ final class Overtime {
     }
 
     /// Whether a run of this plan may have an overtime. A stored plan may not, because it keeps its faults.
-    static boolean isAllowedIn(Scenario scenario) {
+    public static boolean isAllowedIn(Scenario scenario) {
         return scenario.plan().requests().mayAddStrikes() && scenario.spec().cluster().isRealTime();
     }
 
-    boolean isNeeded() {
+    public boolean isNeeded() {
         return !gaps().isEmpty();
     }
 
@@ -73,7 +73,7 @@ final class Overtime {
     }
 
     /// Call it when the planned faults are lifted. Completes when its own are lifted, too.
-    CompletableFuture<Void> run(long loadStartNanos) {
+    public CompletableFuture<Void> run(long loadStartNanos) {
         this.loadStartNanos = loadStartNanos;
         LoadTime time = new LoadTime(load.scheduler(), load.waitFor(MAX_NANOS));
         return recovery.await(time, 0)
@@ -122,12 +122,12 @@ final class Overtime {
         return current.run(recovery, loadStartNanos);
     }
 
-    Optional<String> inForce() {
+    public Optional<String> inForce() {
         return Optional.ofNullable(current).flatMap(Strikes::inForce);
     }
 
     /// The plan with the strikes that were added; empty if there are none.
-    Optional<Scenario> extendedPlan() {
+    public Optional<Scenario> extendedPlan() {
         long planned = scenario.spec().time().toNanos();
         List<Strike> added =
                 strikes.stream()

@@ -9,14 +9,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// The probes that the [plan][dev.ordeal.workloads.plan.ProbePlan] of a run asks for: the [StartProbe] and the [StrikeProbes].
-final class Probes {
+public final class Probes {
     /// Null if the plan has no probes.
     private @Nullable StartProbe start;
 
     /// Null unless its strikes have probes.
     private @Nullable StrikeProbes strikes;
 
-    Probes(
+    public Probes(
             Scenario scenario,
             Cluster cluster,
             Recorder recorder,
@@ -37,12 +37,12 @@ final class Probes {
     }
 
     /// Sends the first probe, and prepares the keys of the next. Call it when the cluster has given its first answers.
-    CompletableFuture<Void> runBeforeLoad() {
+    public CompletableFuture<Void> runBeforeLoad() {
         return (start == null ? CompletableFuture.<Void>completedFuture(null) : start.run())
                 .thenCompose(probed -> strikes == null ? completedFuture(null) : strikes.prepare());
     }
 
-    StrikeProber ofStrikes() {
+    public StrikeProber ofStrikes() {
         return strikes == null ? StrikeProber.NONE : strikes;
     }
 }

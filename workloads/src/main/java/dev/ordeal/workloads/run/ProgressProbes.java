@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Repeats the described operations that a healed system has not answered, with growing pauses, until it does or its time is over.
-final class ProgressProbes {
+public final class ProgressProbes {
     private static final long POLL_NANOS = 50_000_000L;
     private static final long MIN_PAUSE_NANOS = 1_000_000_000L;
 
@@ -58,7 +58,7 @@ final class ProgressProbes {
     ///
     /// @param patience how long the system may take to recover
     /// @param stepNanos the usual time limit of a step after the load
-    ProgressProbes(
+    public ProgressProbes(
             DescribedWorkload workload,
             Cluster cluster,
             Clients clients,
@@ -76,7 +76,7 @@ final class ProgressProbes {
     }
 
     /// Waits for the kinds of the load that worked before healing, and have not worked since.
-    CompletableFuture<Void> awaitKinds() {
+    public CompletableFuture<Void> awaitKinds() {
         if (scheduler.nanos() >= deadlineNanos) {
             return completedFuture(null);
         }
@@ -89,7 +89,7 @@ final class ProgressProbes {
     /// Waits for operations of the end that have failed since this time, if their kind has worked before.
     ///
     /// @param attempt tries them again, and completes with true if all were answered
-    CompletableFuture<Void> awaitFinalReads(
+    public CompletableFuture<Void> awaitFinalReads(
             long sinceNanos, Supplier<CompletableFuture<Boolean>> attempt) {
         Supplier<Boolean> isHopeless =
                 () -> {
@@ -107,7 +107,7 @@ final class ProgressProbes {
 
     /// Probes each key whose last operation of some kind got no answer. That operation may have left a lock, which operations on other
     /// keys do not notice. Call it after the last read of any check.
-    CompletableFuture<Void> probeKeys() {
+    public CompletableFuture<Void> probeKeys() {
         List<Probe> open = createProbes(clients.answers.stuckKeys(healedNanos));
         if (open.isEmpty()) {
             return completedFuture(null);

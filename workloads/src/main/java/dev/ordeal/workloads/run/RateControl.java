@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 ///
 /// In the warm-up, it raises the rate until that of the plan is reached or the answers fall behind. During the load, it
 /// lowers the rate quickly while the system is overloaded, and then slowly returns to the chosen one.
-final class RateControl {
+public final class RateControl {
     /// The warm-up ends earlier if the system easily sustains the highest rate.
     static final Duration MAX_WARM_UP = Duration.ofSeconds(8);
 
@@ -59,7 +59,7 @@ final class RateControl {
     private double lowestRate;
 
     /// @param hasFault whether a fault is in force that may keep nodes from answering
-    RateControl(
+    public RateControl(
             double plannedRate, Duration timeout, Scheduler scheduler, BooleanSupplier hasFault) {
         this.scheduler = scheduler;
         this.hasFault = hasFault;

@@ -14,12 +14,12 @@ import java.util.function.Supplier;
 
 /// Decides when the declared checks read at the end of a run. All read first. While nothing is wrong but missing work, only the checks
 /// that miss it read again, at growing intervals. The others then read once more, so that all judge the same final state.
-final class ReadSchedule {
+public final class ReadSchedule {
     /// Reads, perhaps after a wait.
-    record Step(Optional<Wait> before, List<DeclaredCheck> checks) {}
+    public record Step(Optional<Wait> before, List<DeclaredCheck> checks) {}
 
     /// @param note for the history
-    record Wait(Duration length, String note) {}
+    public record Wait(Duration length, String note) {}
 
     private final List<DeclaredCheck> declared;
     private final Patience patience;
@@ -35,7 +35,7 @@ final class ReadSchedule {
 
     /// @param waited the pause between healing and the first reads
     /// @param longest it plans no read later after healing than this
-    ReadSchedule(Scenario plan, Duration waited, Duration longest) {
+    public ReadSchedule(Scenario plan, Duration waited, Duration longest) {
         this.waited = waited;
         this.longest = longest;
         declared = plan.spec().finalChecks().declared();
@@ -44,14 +44,14 @@ final class ReadSchedule {
         alwaysReadsAll = plan.rules().has(ReplaySetting.CHECKS_REPEAT_ALL_READS);
     }
 
-    Step first() {
+    public Step first() {
         return new Step(Optional.empty(), declared);
     }
 
     /// Call it after the reads of each step; empty if they were the last.
     ///
     /// @param judge judges all reads so far. It is called only if there is time for another wait
-    Optional<Step> next(Supplier<List<Finding>> judge) {
+    public Optional<Step> next(Supplier<List<Finding>> judge) {
         Duration next =
                 patience.readAfter(waited)
                         .filter(time -> time.compareTo(longest) <= 0)

@@ -23,7 +23,7 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Waits until the cluster serves clients: at the start, between two rounds of faults, and after the load.
-final class Readiness {
+public final class Readiness {
     private final RunSpec spec;
     private final Workload workload;
     private final RunPlan plan;
@@ -44,7 +44,7 @@ final class Readiness {
     /// The time limit of the current step of the start; null in the cluster `sim`, which never extends it.
     private @Nullable StartPatience patienceOfStep;
 
-    Readiness(
+    public Readiness(
             Scenario scenario,
             Cluster cluster,
             Clients clients,
@@ -71,12 +71,12 @@ final class Readiness {
     }
 
     /// Null unless the load is that of test templates, and the cluster has started.
-    @Nullable TemplateLoad templates() {
+    public @Nullable TemplateLoad templates() {
         return templates;
     }
 
     /// Remembers the first node that ended unexpectedly during the start. This shortens the wait, and explains a failed start.
-    void noteFailureAtStart(NemesisEvent.NodeFailed failure) {
+    public void noteFailureAtStart(NemesisEvent.NodeFailed failure) {
         if (failure.hasEnded() && !failure.isRoutine() && endedAtStart == null) {
             endedAtStart = failure.at(scheduler.nanos());
         }
@@ -84,7 +84,7 @@ final class Readiness {
 
     /// Runs the opening operations of each key, if the workload has any, or the first commands of the test templates. Fails with a
     /// [RunException] if they get no answer.
-    CompletableFuture<Void> runOpeningOperations() {
+    public CompletableFuture<Void> runOpeningOperations() {
         if (workload.own().filter(OwnLoad::usesTemplates).isPresent()) {
             templates =
                     new TemplateLoad(
@@ -145,7 +145,7 @@ final class Readiness {
     }
 
     /// Waits for a leader and for the first answers. Fails with a [RunException] if they do not come.
-    CompletableFuture<Void> awaitFirstAnswers() {
+    public CompletableFuture<Void> awaitFirstAnswers() {
         // A program that buffers its log may lead long before the line appears.
         boolean awaitsLeader = cluster.tellsLeaders() && !spec.findsLeaderInLogs();
         return polling.until(newStartTimeLimit(), () -> !awaitsLeader || leaders.last().isPresent())
@@ -169,7 +169,7 @@ final class Readiness {
 
     /// Starts the time limit for one step of the start, and returns a test of whether it has expired at a given time. Real nodes get
     /// more time while they make progress.
-    LongPredicate newStartTimeLimit() {
+    public LongPredicate newStartTimeLimit() {
         if (spec.cluster() == RunSpec.ClusterKind.SIM) {
             return polling.patience(startTimeout.toNanos());
         }
@@ -187,7 +187,7 @@ final class Readiness {
 
     /// Restarts the nodes that are down, and waits until the cluster is ready for the next round of faults. Completes with whether
     /// all nodes reported their status and the cluster answered in time.
-    CompletableFuture<Boolean> awaitRecovery(BooleanSupplier isLoadOver) {
+    public CompletableFuture<Boolean> awaitRecovery(BooleanSupplier isLoadOver) {
         cluster.calm();
         LongPredicate isOver =
                 polling.patience(healingNanos())
@@ -215,7 +215,7 @@ final class Readiness {
     }
 
     /// Completes with whether the cluster answered a read and a change after the load, within the time limit.
-    CompletableFuture<Boolean> awaitAnswers(LongPredicate isOver) {
+    public CompletableFuture<Boolean> awaitAnswers(LongPredicate isOver) {
         // The recorded seeds of the simulator depend on the order of its operations, and it has
         // time to ask every node.
         boolean asksLeaderFirst = spec.cluster() != RunSpec.ClusterKind.SIM;
@@ -232,7 +232,7 @@ final class Readiness {
     }
 
     /// Returns the key that [#awaitAnswers] changed successfully. With the user's own operations, it is always the first key.
-    Optional<String> changedKey() {
+    public Optional<String> changedKey() {
         return workload.own().isPresent() ? Optional.of(workload.key(1)) : demands.changedKey();
     }
 
@@ -253,7 +253,7 @@ final class Readiness {
     }
 
     /// The time limit for each step after the load: for the first answers, for the final reads, and for the nodes to agree.
-    long healingNanos() {
+    public long healingNanos() {
         return spec.cluster().healing().toNanos() + commandNanos();
     }
 

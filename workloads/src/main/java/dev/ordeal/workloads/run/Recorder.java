@@ -46,18 +46,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the history of a run: operations, faults, phases and leaders.
-final class Recorder {
+public final class Recorder {
     /// Stands for the current time where a method takes one of the scheduler.
-    static final long NOW = Long.MIN_VALUE;
+    public static final long NOW = Long.MIN_VALUE;
 
     private static final CallResult DONE =
             new CallResult(Completion.done(Completion.NO_VERSION), Responses.NONE);
 
     /// Follows the acknowledged operations.
-    final Roles roles = new Roles();
+    public final Roles roles = new Roles();
 
     /// Follows the faults in force.
-    final LeaseProbe leaseProbe = new LeaseProbe();
+    public final LeaseProbe leaseProbe = new LeaseProbe();
 
     private final Set<Integer> hinderingStrikes = new HashSet<>();
     private final HistoryLog history;
@@ -83,7 +83,7 @@ final class Recorder {
     private long lastAnnotationNanos = Long.MIN_VALUE;
 
     /// Creates the recorder for a run of this plan.
-    static Recorder of(
+    public static Recorder of(
             Scenario scenario, HistoryLog history, Scheduler scheduler, long originNanos) {
         Recorder recorder = new Recorder(history, scheduler, originNanos, Goals.of(scenario));
         if (scenario.rules().has(ReplaySetting.HISTORY_OMITS_INTERRUPTED_FLOWS)) {
@@ -92,7 +92,7 @@ final class Recorder {
         return recorder;
     }
 
-    Recorder(HistoryLog history, Scheduler scheduler, long originNanos) {
+    public Recorder(HistoryLog history, Scheduler scheduler, long originNanos) {
         this(history, scheduler, originNanos, null);
     }
 
@@ -105,7 +105,7 @@ final class Recorder {
     }
 
     /// Makes this moment time 0 of the history, unless that has an event already. Returns the scheduler's time at time 0.
-    long restartClock() {
+    public long restartClock() {
         if (lastNanos == Long.MIN_VALUE) {
             originNanos = scheduler.nanos();
         }
@@ -113,24 +113,24 @@ final class Recorder {
     }
 
     /// @param other null: none from now on
-    void watchedBy(@Nullable ViolationWatch other) {
+    public void watchedBy(@Nullable ViolationWatch other) {
         watch = other;
     }
 
     /// Sends all events through a draft. Call it before the first one.
-    DraftHistory beginDraft() {
+    public DraftHistory beginDraft() {
         draft = new DraftHistory(history);
         return draft;
     }
 
     /// Keeps all events in memory, and returns a source of the history so far. Call it before the first one.
-    Supplier<History> keepEvents() {
+    public Supplier<History> keepEvents() {
         kept = new EventList();
         return kept::toHistory;
     }
 
     /// Adds all events to this outline, too. Call it before the first one.
-    void keep(Outline ofRun) {
+    public void keep(Outline ofRun) {
         outline = ofRun;
     }
 
@@ -140,12 +140,12 @@ final class Recorder {
     }
 
     /// Leaves all further operations out of the history. Call it while none is open.
-    void stopRecordingOperations() {
+    public void stopRecordingOperations() {
         recordsOperations = false;
     }
 
     /// Call it while no operation is open.
-    void resumeRecordingOperations() {
+    public void resumeRecordingOperations() {
         recordsOperations = true;
     }
 
@@ -181,7 +181,7 @@ final class Recorder {
     }
 
     /// Whether missing strikes are made up for after the planned load, instead of being retried at once.
-    boolean isExtendedForMissingStrikes() {
+    public boolean isExtendedForMissingStrikes() {
         return goal != null
                 && !goal.faults().isEmpty()
                 && goal.faults().stream().noneMatch(fault -> fault.kind().equals(Upgrade.KIND));
@@ -189,7 +189,7 @@ final class Recorder {
 
     /// Adds an event about what the run has reached. It shifts neither the times of other events nor the moments at which
     /// the history is judged, so a seed gives the same run with and without such events.
-    void annotate(LongFunction<NemesisEvent> annotation) {
+    public void annotate(LongFunction<NemesisEvent> annotation) {
         if (goal != null) {
             lastAnnotationNanos = Math.max(lastNanos, scheduler.nanos() - originNanos);
             NemesisEvent event = annotation.apply(lastAnnotationNanos);
@@ -199,7 +199,7 @@ final class Recorder {
     }
 
     /// Whether a fault has begun or a node has failed so far.
-    boolean wasDisturbed() {
+    public boolean wasDisturbed() {
         return wasDisturbed;
     }
 
@@ -215,11 +215,11 @@ final class Recorder {
     }
 
     /// @param event makes it from its time
-    void add(LongFunction<NemesisEvent> event) {
+    public void add(LongFunction<NemesisEvent> event) {
         nemesis(event.apply(now()));
     }
 
-    void enter(RunPhase next) {
+    public void enter(RunPhase next) {
         phase = next;
         add(now -> new NemesisEvent.PhaseEntered(now, next));
         if (next == RunPhase.LOAD && goal != null) {
@@ -228,16 +228,16 @@ final class Recorder {
     }
 
     /// Whether a fault is in force that may keep nodes from answering.
-    boolean hasHinderingFault() {
+    public boolean hasHinderingFault() {
         return !hinderingStrikes.isEmpty();
     }
 
-    RunPhase phase() {
+    public RunPhase phase() {
         return phase;
     }
 
     /// The time of the next event. Each event gets a later time than the one before, so that the record shows their order.
-    long now() {
+    public long now() {
         return nextTime(scheduler.nanos());
     }
 
@@ -248,12 +248,12 @@ final class Recorder {
     }
 
     /// @param id the session and number under which the nodes know the operation
-    void invoke(long process, Operation operation, String node, Optional<OperationId> id) {
+    public void invoke(long process, Operation operation, String node, Optional<OperationId> id) {
         invoke(process, operation, node, id, /* isOfProbe= */ false);
     }
 
     /// @param isOfProbe whether the outline must keep it
-    void invoke(
+    public void invoke(
             long process,
             Operation operation,
             String node,
@@ -281,7 +281,7 @@ final class Recorder {
 
     /// @param answeredNanos the scheduler's time at which the client had the result, or [#NOW]. The event is never earlier than the one
     /// before it.
-    void complete(long process, Operation operation, CallResult result, long answeredNanos) {
+    public void complete(long process, Operation operation, CallResult result, long answeredNanos) {
         long now = answeredNanos == NOW ? now() : nextTime(answeredNanos);
         log(operation, completion(now, process, operation.f(), operation.key(), result));
         if (outline != null && recordsOperations) {
@@ -310,31 +310,31 @@ final class Recorder {
     }
 
     /// The requests of an open operation.
-    void recordFlow(Map<String, @Nullable Object> requests) {
+    public void recordFlow(Map<String, @Nullable Object> requests) {
         if (recordsOperations
                 && !(omitsInterruptedFlows && FlowRequests.of(requests).isOnlyInterrupted())) {
             add(now -> new NemesisEvent.Foreign(now, ClientSessions.FLOW, requests));
         }
     }
 
-    NemesisEvent.ViolationSeen recordViolation(ViolationWatch.Seen seen) {
+    public NemesisEvent.ViolationSeen recordViolation(ViolationWatch.Seen seen) {
         var event = new NemesisEvent.ViolationSeen(now(), seen.operation(), seen.sentence());
         nemesis(event);
         return event;
     }
 
-    void recordBreach(Breach breach) {
+    public void recordBreach(Breach breach) {
         List<String> nodes = names(breach.nodes());
         nemesis(new NemesisEvent.RuleBroken(now(), breach.rule(), breach.sentence(), nodes));
     }
 
-    void recordPlannedMessage(Delivery delivery, String what) {
+    public void recordPlannedMessage(Delivery delivery, String what) {
         List<String> ends = names(List.of(delivery.link().from(), delivery.link().to()));
         nemesis(new NemesisEvent.MessagePlanned(now(), what, delivery.toString(), ends));
     }
 
     /// @param currentLeader if the strike has just asked for it; otherwise the last one that was seen counts
-    void recordStrikeBegan(Strike strike, Course course, @Nullable NodeId currentLeader) {
+    public void recordStrikeBegan(Strike strike, Course course, @Nullable NodeId currentLeader) {
         wasDisturbed = true;
         NodeId named = currentLeader == null && leader != null ? new NodeId(leader) : currentLeader;
         lastStruckLeader = named;
@@ -349,17 +349,17 @@ final class Recorder {
     }
 
     /// The node that led when the latest strike began; empty if none is known to have led.
-    Optional<NodeId> lastStruckLeader() {
+    public Optional<NodeId> lastStruckLeader() {
         return Optional.ofNullable(lastStruckLeader);
     }
 
-    void recordImpact(Strike strike, StrikeImpact impact) {
+    public void recordImpact(Strike strike, StrikeImpact impact) {
         if (!impact.equals(StrikeImpact.NONE)) {
             annotate(now -> impact.toEvent(now, strike.id()));
         }
     }
 
-    void recordInjected(Strike strike, Injection injection) {
+    public void recordInjected(Strike strike, Injection injection) {
         wasDisturbed = true;
         var cut = directions(injection instanceof Injection.Cut it ? it.links() : Set.of());
         var impaired = directions(injection.impairedLinks());
@@ -379,13 +379,13 @@ final class Recorder {
         return links.stream().map(it -> new Direction(it.from().name(), it.to().name())).toList();
     }
 
-    void recordProbe(Strike strike, ProbeResult probe) {
+    public void recordProbe(Strike strike, ProbeResult probe) {
         boolean effective = probe.asExpected();
         nemesis(new NemesisEvent.FaultProbed(now(), fault(strike), effective, probe.evidence()));
     }
 
     /// @param back the affected nodes that work again
-    void recordLifted(Strike strike, Collection<NodeId> back) {
+    public void recordLifted(Strike strike, Collection<NodeId> back) {
         nemesis(new NemesisEvent.FaultLifted(now(), fault(strike), names(back)));
         hinderingStrikes.remove(strike.id());
         leaseProbe.noteLifted(strike);
@@ -395,16 +395,16 @@ final class Recorder {
         return nodes.stream().map(NodeId::name).toList();
     }
 
-    void recordProbeAfterLift(Strike strike, ProbeResult probe) {
+    public void recordProbeAfterLift(Strike strike, ProbeResult probe) {
         boolean over = probe.asExpected();
         nemesis(new NemesisEvent.LiftProbed(now(), fault(strike), over, probe.evidence()));
     }
 
-    void recordSkipped(Strike strike, String why) {
+    public void recordSkipped(Strike strike, String why) {
         nemesis(new NemesisEvent.FaultSkipped(now(), fault(strike), why));
     }
 
-    static NemesisEvent.FaultRef fault(Strike strike) {
+    public static NemesisEvent.FaultRef fault(Strike strike) {
         Fault fault = strike.fault();
         String trigger = strike.trigger() == null ? "" : strike.trigger().text();
         return new NemesisEvent.FaultRef(

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /// Waits after a fault until a cluster answers again or a probe is done, and keeps account of the time that this takes from the load.
-final class RecoveryWait {
+public final class RecoveryWait {
     private static final long MILLI = 1_000_000L;
 
     /// An answer is overdue after this time, unless the planned gap between the faults is longer.
@@ -45,7 +45,7 @@ final class RecoveryWait {
         this.awaitsOverdue = awaitsOverdue;
     }
 
-    static RecoveryWait of(Scenario scenario, Clients clients) {
+    public static RecoveryWait of(Scenario scenario, Clients clients) {
         if (scenario.rules().has(ReplaySetting.FAULTS_WAIT_BRIEFLY)) {
             return brief(() -> clients.ok);
         }
@@ -56,25 +56,25 @@ final class RecoveryWait {
     /// Gives up when the answer is overdue.
     ///
     /// @param answers the number of operations that the cluster has answered so far
-    static RecoveryWait brief(LongSupplier answers) {
+    public static RecoveryWait brief(LongSupplier answers) {
         return new RecoveryWait(answers, /* awaitsOverdue= */ false);
     }
 
     /// Waits as long as a slow failover takes.
-    static RecoveryWait forFailover(LongSupplier answers) {
+    public static RecoveryWait forFailover(LongSupplier answers) {
         return new RecoveryWait(answers, /* awaitsOverdue= */ true);
     }
 
-    long answers() {
+    public long answers() {
         return answers.getAsLong();
     }
 
-    boolean awaitsOverdue() {
+    public boolean awaitsOverdue() {
         return awaitsOverdue;
     }
 
     /// Whether a load that has exceeded its planned time by this much should go on, to make up for slow recoveries.
-    boolean needsMoreLoad(long exceededNanos) {
+    public boolean needsMoreLoad(long exceededNanos) {
         return !recovered.isDone()
                 || delays > 0
                 || (lostNanos() > 0 && exceededNanos < lostNanos());
@@ -82,7 +82,7 @@ final class RecoveryWait {
 
     /// Whether to send an operation that is due. Nodes that are short of CPU never catch up with the full load, so they get less of it
     /// while an answer is overdue.
-    boolean admitsOperation(long nowNanos) {
+    public boolean admitsOperation(long nowNanos) {
         boolean isThrottled = isSilent || (delays > 0 && nowNanos - delayedSinceNanos > DUE_NANOS);
         if (isThrottled && nowNanos < nextOperationNanos) {
             return false;
@@ -92,23 +92,23 @@ final class RecoveryWait {
     }
 
     /// The time that slow recoveries and probes have taken from the load so far.
-    long lostNanos() {
+    public long lostNanos() {
         return lostNanos + delayedNanos;
     }
 
     /// The part of that for which strikes have waited for probes that are over.
-    long delayedNanos() {
+    public long delayedNanos() {
         return delayedNanos;
     }
 
     /// Complete unless an answer is overdue, the cluster is resting after one, or a probe delays the strikes.
-    CompletableFuture<Void> recovered() {
+    public CompletableFuture<Void> recovered() {
         return delays == 0 ? recovered : CompletableFuture.allOf(recovered, undelayed);
     }
 
     /// Keeps further strikes from beginning until a part of a probe is done, and makes up for that time at the end of the load.
     /// Completes with that part.
-    CompletableFuture<Void> delayStrikesUntil(CompletableFuture<Void> done, LoadTime load) {
+    public CompletableFuture<Void> delayStrikesUntil(CompletableFuture<Void> done, LoadTime load) {
         if (done.isDone()) {
             return done;
         }
@@ -127,19 +127,19 @@ final class RecoveryWait {
     }
 
     /// From now on, strikes in simulated time wait for an answer after the previous one, too.
-    void awaitAnswersBetweenStrikes() {
+    public void awaitAnswersBetweenStrikes() {
         awaitsAnswersBetweenStrikes = true;
     }
 
     /// Waits for an answer after a strike in simulated time, if the system has shown that it recovers slowly.
-    CompletableFuture<Void> awaitIfSlow(LoadTime load) {
+    public CompletableFuture<Void> awaitIfSlow(LoadTime load) {
         return awaitsAnswersBetweenStrikes && recovered.isDone()
                 ? await(load, 0)
                 : completedFuture(null);
     }
 
     /// @param gapNanos the planned time until the next fault
-    CompletableFuture<Void> await(LoadTime load, long gapNanos) {
+    public CompletableFuture<Void> await(LoadTime load, long gapNanos) {
         long before = answers.getAsLong();
         long began = load.nanos();
         return answerAfter(before, load, began + Math.max(DUE_NANOS, gapNanos))
@@ -150,7 +150,7 @@ final class RecoveryWait {
     }
 
     /// Completes at the next answer, or when this time is over.
-    CompletableFuture<Void> awaitNextAnswer(LoadTime time) {
+    public CompletableFuture<Void> awaitNextAnswer(LoadTime time) {
         return answerAfter(answers.getAsLong(), time, Long.MAX_VALUE).thenAccept(answered -> {});
     }
 

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Sends changes again under their numbers, as planned. The first certain answer is the outcome of the change. Every later one must
 /// be equal: a system that carries out a change once remembers its answer.
-final class Retries {
+public final class Retries {
     private final Cluster cluster;
     private final Recorder recorder;
     private final Duration timeout;
-    long sent;
+    public long sent;
     private long compared;
     private boolean closed;
 
@@ -44,7 +44,7 @@ final class Retries {
     }
 
     /// Call it before the end of the history.
-    void recordCount() {
+    public void recordCount() {
         if (compared > 0) {
             recorder.annotate(now -> RepeatedAnswers.compared(now, compared));
         }
@@ -55,7 +55,7 @@ final class Retries {
     }
 
     /// Whether the system answered. The failure of a repetition tells nothing about the attempts before it.
-    static boolean isCertain(Completion completion) {
+    public static boolean isCertain(Completion completion) {
         return completion instanceof Completion.Ok || completion instanceof Completion.Refused;
     }
 

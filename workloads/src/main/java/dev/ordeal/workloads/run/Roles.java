@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds the node that is the [Primary] now: the one to which the latest acknowledged request wrote.
-final class Roles {
+public final class Roles {
     private record Request(long sentNanos, long answeredNanos) {}
 
     private final Map<String, Request> latestByKind = new HashMap<>();
 
     /// The times are those of the scheduler.
-    void noteAcknowledged(String kind, long sentNanos, long answeredNanos) {
+    public void noteAcknowledged(String kind, long sentNanos, long answeredNanos) {
         latestByKind.put(kind, new Request(sentNanos, answeredNanos));
     }
 
     /// The strike for the nodes' roles of this moment; empty if no request has shown them.
-    Optional<Strike> aim(Strike strike, Primary planned, Cluster cluster) {
+    public Optional<Strike> aim(Strike strike, Primary planned, Cluster cluster) {
         return planned.operations().stream()
                 .flatMap(kind -> Stream.ofNullable(latestByKind.get(kind)))
                 .sorted(Comparator.comparingLong(Request::answeredNanos).reversed())

@@ -40,9 +40,9 @@ import org.jspecify.annotations.Nullable;
 /// rolling   jobs, mixed state, stop a, start a, mixed state, stop b, start b
 /// all       stop a, stop b, jobs, start b, start a
 /// ```
-final class Rollout {
+public final class Rollout {
     /// Sends requests at the moments of a rollout that matter.
-    interface Probes {
+    public interface Probes {
         Probes NONE = new Probes() {};
 
         /// Nothing has been replaced yet. So many states follow: the mixed ones, and the one at the end of the deployment.
@@ -78,7 +78,7 @@ final class Rollout {
     /// Completes when the other faults have been lifted; null if there are none.
     private final @Nullable CompletableFuture<Void> otherFaults;
 
-    Rollout(
+    public Rollout(
             RunSpec spec,
             Strike strike,
             Cluster cluster,
@@ -98,7 +98,7 @@ final class Rollout {
     }
 
     /// Call it when the load begins. Completes when all nodes have the new version, or the load has been stopped.
-    CompletableFuture<Void> run() {
+    public CompletableFuture<Void> run() {
         noteVersion(
                 cluster.nodes().stream().filter(node -> !cluster.lost().contains(node)).toList(),
                 Version.OLD,

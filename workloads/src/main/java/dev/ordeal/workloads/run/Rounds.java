@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 ///
 /// A slow recovery does not postpone the rest of the plan: the strikes that it overlaps are skipped. So a planned time is always a time
 /// of the load, which shrinking and mutations rely on.
-final class Rounds {
+public final class Rounds {
     private static final String NOT_RECOVERED =
             "the cluster had not recovered from the previous round";
 
@@ -32,7 +32,7 @@ final class Rounds {
     private long originNanos;
 
     /// @param later the rounds after the first
-    Rounds(
+    public Rounds(
             Cluster cluster,
             Recorder recorder,
             List<Strike> planned,
@@ -52,11 +52,11 @@ final class Rounds {
     }
 
     /// The strikes of the round that began last.
-    Strikes current() {
+    public Strikes current() {
         return begun.getLast();
     }
 
-    List<Strike> made() {
+    public List<Strike> made() {
         return begun.stream().flatMap(strikes -> strikes.made().stream()).toList();
     }
 
@@ -64,7 +64,8 @@ final class Rounds {
     ///
     /// @param answers waits between the faults of a round
     /// @param recovery completes when the cluster has recovered, or the load is over
-    CompletableFuture<Void> run(RecoveryWait answers, Supplier<CompletableFuture<Void>> recovery) {
+    public CompletableFuture<Void> run(
+            RecoveryWait answers, Supplier<CompletableFuture<Void>> recovery) {
         originNanos = load.nanos();
         CompletableFuture<Void> lifted = current().run(answers, originNanos);
         if (!later.isEmpty()) {
@@ -82,7 +83,7 @@ final class Rounds {
     }
 
     /// As [#run], but each strike is a round of its own, which [ends at the failover][StrikesUntilFailover].
-    CompletableFuture<Void> runUntilFailovers(RecoveryWait answers) {
+    public CompletableFuture<Void> runUntilFailovers(RecoveryWait answers) {
         return new StrikesUntilFailover(
                         load,
                         answers,

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The keys of a run: keeps them clear of [old data][OldData], decides at its start whether they [retire][KeyRotation], and reads the retired ones back at its end.
-final class RunKeys {
+public final class RunKeys {
     /// Retired keys are read in batches. Each has the whole time limit, so that the length of the run does not matter.
     private static final int BATCH = 100;
 
@@ -54,7 +54,7 @@ final class RunKeys {
     /// Null if the run keeps its keys.
     private @Nullable KeyRotation rotation;
 
-    RunKeys(
+    public RunKeys(
             Scenario scenario,
             Cluster cluster,
             Clients clients,
@@ -72,17 +72,17 @@ final class RunKeys {
     }
 
     /// Makes sure that the keys have no data from before the run. Call it when the nodes have started, before any other operation.
-    CompletableFuture<Void> avoidOldData() {
+    public CompletableFuture<Void> avoidOldData() {
         return oldData.avoid(readiness::newStartTimeLimit).thenAccept(keys -> chosen = keys);
     }
 
     /// What the run has done about data from before it; empty if it has found none.
-    Optional<String> noteOnOldData() {
+    public Optional<String> noteOnOldData() {
         return oldData.note();
     }
 
     /// Decides whether the keys retire, and whether probes get fresh ones. Call it when the cluster has given its first answers.
-    CompletableFuture<Void> prepare() {
+    public CompletableFuture<Void> prepare() {
         long operations = scenario.plan().arrivals().size();
         KeyLifetime lifetime =
                 KeyLifetime.of(spec.workload())
@@ -133,10 +133,10 @@ final class RunKeys {
     }
 
     /// A key for a probe, and the operations that must succeed before others on it.
-    record ProbeKey(String name, List<Operation> openings) {}
+    public record ProbeKey(String name, List<Operation> openings) {}
 
     /// Takes a fresh key for a probe or, if the run has none, the next of the load's keys.
-    ProbeKey takeProbeKey() {
+    public ProbeKey takeProbeKey() {
         if (!probesFreshKeys) {
             return new ProbeKey(spec.workload().key(1 + sharedKeys++ % spec.keys()), List.of());
         }
@@ -146,13 +146,13 @@ final class RunKeys {
 
     /// Adds the keys of a probe's operation to the final reads. Linearizable registers are left out: any read of one must be up to
     /// date, so the probe reads it back at once, before it can expire in a store whose keys have a time to live.
-    void noteProbed(Operation operation) {
+    public void noteProbed(Operation operation) {
         if (!isReadBackAtOnce()) {
             requireFinalRead(operation);
         }
     }
 
-    void requireFinalRead(Operation operation) {
+    public void requireFinalRead(Operation operation) {
         for (String key : spec.workload().keys(operation)) {
             if (rotation != null && probesFreshKeys && !isReadBackAtOnce()) {
                 rotation.retire(key);
@@ -163,7 +163,7 @@ final class RunKeys {
     }
 
     /// Takes back [#requireFinalRead] for a register that a probe has read.
-    void noteReadBack(Operation change) {
+    public void noteReadBack(Operation change) {
         if (isReadBackAtOnce()) {
             spec.workload().keys(change).forEach(probedKeys::remove);
         }
@@ -173,12 +173,12 @@ final class RunKeys {
         return Claims.readsMayLag(spec.workload().name()) && !readsLag;
     }
 
-    KeyRotation.Routed route(Operation planned) {
+    public KeyRotation.Routed route(Operation planned) {
         return rotation == null ? new KeyRotation.Routed(planned) : rotation.route(planned);
     }
 
     /// The final reads of the keys that are still in use.
-    Collection<Operation> finalReads(Collection<Operation> planned) {
+    public Collection<Operation> finalReads(Collection<Operation> planned) {
         Stream<Operation> ofLoad =
                 rotation == null
                         ? planned.stream()
@@ -193,7 +193,7 @@ final class RunKeys {
     }
 
     /// Reads the keys in use and the retired ones together, and records how many of the latter were answered.
-    CompletableFuture<Void> readAll(Collection<Operation> inUse, SettlingReads reader) {
+    public CompletableFuture<Void> readAll(Collection<Operation> inUse, SettlingReads reader) {
         List<String> retired = rotation == null ? List.of() : rotation.retired();
         return reader.run(Stream.concat(inUse.stream(), readsOf(retired)).distinct().toList())
                 .thenAccept(answered -> {
@@ -207,7 +207,7 @@ final class RunKeys {
     /// Reads each retired key, and records how far that came.
     ///
     /// @param nodes those that must each answer; empty: any one
-    CompletableFuture<Void> readRetired(List<NodeId> nodes) {
+    public CompletableFuture<Void> readRetired(List<NodeId> nodes) {
         if (rotation == null) {
             return completedFuture(null);
         }

@@ -11,29 +11,29 @@ import org.jspecify.annotations.Nullable;
 
 /// The two ways to stop a run. When its *load ends*, the healing and the final reads still follow. When it is *cut short*,
 /// nothing follows, and its history has no end, so that the judge knows what is missing.
-final class RunStop {
+public final class RunStop {
     private final Recorder recorder;
     private final CompletableFuture<Void> loadOver = new CompletableFuture<>();
     private final CompletableFuture<Void> cutShort = new CompletableFuture<>();
     private final List<Runnable> earlyEndListeners = new ArrayList<>();
     private String loadEndReason = LoadEnded.ON_TIME;
 
-    RunStop(Recorder recorder) {
+    public RunStop(Recorder recorder) {
         this.recorder = recorder;
     }
 
     /// Completes when the load ends.
-    CompletableFuture<Void> loadOver() {
+    public CompletableFuture<Void> loadOver() {
         return loadOver;
     }
 
     /// Why the load ended, as the history says it.
-    String loadEndReason() {
+    public String loadEndReason() {
         return loadEndReason;
     }
 
     /// Ends the load, unless it has ended already.
-    void endLoad(String reason) {
+    public void endLoad(String reason) {
         if (!loadOver.isDone()) {
             loadEndReason = reason;
             loadOver.complete(null);
@@ -41,27 +41,27 @@ final class RunStop {
     }
 
     /// Ends the load before it is complete, and tells the [listeners][#onEarlyEnd].
-    void endLoadEarly(String reason) {
+    public void endLoadEarly(String reason) {
         earlyEndListeners.forEach(Runnable::run);
         endLoad(reason);
     }
 
     /// Calls `listener` at each [#endLoadEarly], also at one that comes after the load, such as an interrupt.
-    void onEarlyEnd(Runnable listener) {
+    public void onEarlyEnd(Runnable listener) {
         earlyEndListeners.add(listener);
     }
 
-    void cutShort() {
+    public void cutShort() {
         cutShort.complete(null);
     }
 
-    boolean isCutShort() {
+    public boolean isCutShort() {
         return cutShort.isDone();
     }
 
     /// Records a failure of the cluster, such as a node that does not start again, and cuts the run short. Any other failure is
     /// thrown again. It has the form that [CompletableFuture#exceptionally] needs.
-    @Nullable Void cutShortBecauseOf(Throwable failure) {
+    public @Nullable Void cutShortBecauseOf(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (!(cause instanceof ClusterException)) {
             throw new CompletionException(cause);
@@ -77,7 +77,7 @@ final class RunStop {
     }
 
     /// Returns a future that completes with `work`, or earlier if the run is cut short.
-    CompletableFuture<Void> orCutShort(CompletableFuture<Void> work) {
+    public CompletableFuture<Void> orCutShort(CompletableFuture<Void> work) {
         return CompletableFuture.anyOf(work, cutShort).thenAccept(either -> {});
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The final reads of registers. It reads every key from every node, and reads a key again after growing pauses until it
 /// has settled or the time is over.
-final class SettlingReads {
+public final class SettlingReads {
     private static final long SECOND = 1_000_000_000L;
     private static final long FIRST_PAUSE_NANOS = SECOND / 4;
 
@@ -59,7 +59,7 @@ final class SettlingReads {
         }
     }
 
-    SettlingReads(
+    public SettlingReads(
             Scenario scenario,
             Cluster cluster,
             Clients clients,
@@ -79,7 +79,7 @@ final class SettlingReads {
     }
 
     /// Completes with the keys for which some node has answered.
-    CompletableFuture<Set<String>> run(List<Operation> reads) {
+    public CompletableFuture<Set<String>> run(List<Operation> reads) {
         return read(reads)
                 .thenCompose(first -> readAgain(reads, first, scheduler.nanos(), 0))
                 .thenApply(settled -> answeredKeys);

@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import java.util.concurrent.CompletableFuture;
 
 /// The operations that go with one strike. [Strikes] calls each method once, in this order, and goes on when its result completes.
-interface StrikeProbe {
+public interface StrikeProbe {
     StrikeProbe NONE = new StrikeProbe() {};
 
     default CompletableFuture<Void> runBeforeStrike() {

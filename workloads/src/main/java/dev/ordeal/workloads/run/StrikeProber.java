@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// Gives strikes their probes. The defaults are those of a plan without any.
-interface StrikeProber {
+public interface StrikeProber {
     StrikeProber NONE = new StrikeProber() {};
 
     /// Completes when a strike that is due may choose its nodes. A held one first waits for the previous probe, which may have changed

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// In real time, foreground strikes also wait for the cluster to recover: see [Bursts].
 /// On an [exact][Cluster#isExact] cluster no strike waits for another.
-final class Strikes {
+public final class Strikes {
     private static final long MILLI = 1_000_000L;
 
     /// The time limit for finding a leader, for strikes that need one.
@@ -54,7 +54,7 @@ final class Strikes {
 
     /// The pause before a late strike, also where the plan has a shorter one: enough for an election and a few operations. Simulated
     /// nodes are quick enough for the shorter one.
-    static final long REST_NANOS = 500 * MILLI;
+    public static final long REST_NANOS = 500 * MILLI;
 
     /// In real time, a kind of fault gets at least this many strikes to take effect.
     private static final int ATTEMPTS = 3;
@@ -95,10 +95,10 @@ final class Strikes {
     private final Map<Injection, Integer> holders = new HashMap<>();
 
     /// Completes when the first strike is in force.
-    final CompletableFuture<Void> firstInForce = new CompletableFuture<>();
+    public final CompletableFuture<Void> firstInForce = new CompletableFuture<>();
 
     /// @param over completes at the end of the load, or of their [round][Rounds]: then no strike begins any more, and the current ones are lifted
-    Strikes(
+    public Strikes(
             Cluster cluster,
             Recorder recorder,
             List<Strike> planned,
@@ -117,21 +117,21 @@ final class Strikes {
     }
 
     /// Names the faults that are in force, joined by " + "; empty if there are none.
-    Optional<String> inForce() {
+    public Optional<String> inForce() {
         return Optional.of(String.join(" + ", inForce.values())).filter(it -> !it.isEmpty());
     }
 
     /// The strikes so far, with their actual times and nodes. A plan with these strikes repeats them.
-    List<Strike> made() {
+    public List<Strike> made() {
         return List.copyOf(made);
     }
 
-    boolean wasEffective(Strike strike) {
+    public boolean wasEffective(Strike strike) {
         return effective.contains(strike.id());
     }
 
     /// Whether some kind of fault was not effective yet, but a strike of it is planned or under way.
-    boolean areLate() {
+    public boolean areLate() {
         Set<String> late = new HashSet<>();
         planned.stream()
                 .filter(strike -> !finished.contains(strike.id()))
@@ -143,7 +143,7 @@ final class Strikes {
     }
 
     /// Arms the triggers of the strikes that hit the first start. Call it before the nodes start.
-    void armForStart() {
+    public void armForStart() {
         planned.stream()
                 .filter(Strikes::hitsFirstStart)
                 .forEach(strike -> ofStart.add(runStrike(strike)));
@@ -156,7 +156,7 @@ final class Strikes {
     /// Begins the strikes. Completes when the last one has been lifted, as planned or because the load is over.
     ///
     /// @param originNanos the time of the scheduler at which the load began
-    CompletableFuture<Void> run(RecoveryWait recovery, long originNanos) {
+    public CompletableFuture<Void> run(RecoveryWait recovery, long originNanos) {
         startedNanos = originNanos;
         this.recovery = recovery;
         List<Strike> foreground = new ArrayList<>();

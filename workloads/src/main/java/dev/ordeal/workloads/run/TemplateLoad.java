@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The commands are chosen at run time, because plans are made before images are unpacked, and an entry point may add
 /// more. So a plan has only their arrival times.
-final class TemplateLoad {
+public final class TemplateLoad {
     private final TestTemplates templates;
     private final Clients clients;
     private final Recorder recorder;
@@ -29,7 +29,7 @@ final class TemplateLoad {
     private boolean isKilling;
     private boolean isHealed;
 
-    TemplateLoad(RunSpec spec, TestTemplates templates, Clients clients, Recorder recorder) {
+    public TemplateLoad(RunSpec spec, TestTemplates templates, Clients clients, Recorder recorder) {
         this.templates = templates;
         this.clients = clients;
         this.recorder = recorder;
@@ -38,7 +38,7 @@ final class TemplateLoad {
     }
 
     /// @throws RunException if the `first` command came to no result, because the others rely on it
-    boolean advanceFirst() {
+    public boolean advanceFirst() {
         if (clients.unknown > 0) {
             throw new RunException(
                     timeline.first.orElseThrow().name()
@@ -48,7 +48,7 @@ final class TemplateLoad {
         return timeline.first.map(this::advanceOnce).orElse(true);
     }
 
-    void arrive(Operation planned) {
+    public void arrive(Operation planned) {
         String value = String.valueOf(planned.argument());
         timeline.next(
                         value,
@@ -61,7 +61,7 @@ final class TemplateLoad {
     }
 
     /// After healing: ends the drivers, or waits for them.
-    boolean advanceDrivers() {
+    public boolean advanceDrivers() {
         isHealed = true;
         if (driving.isEmpty()) {
             return true;
@@ -75,7 +75,7 @@ final class TemplateLoad {
         return false;
     }
 
-    boolean advanceLast() {
+    public boolean advanceLast() {
         boolean isOver = timeline.last().map(this::advanceOnce).orElse(true);
         if (isOver) {
             timeline.missedLast()

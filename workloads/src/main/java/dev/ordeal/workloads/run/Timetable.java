@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /// Starts the operations and the strikes of a plan at their planned times, for every kind of [Load]. It also records the beginning
 /// and the end of the load.
-final class Timetable {
+public final class Timetable {
     private final Scenario scenario;
     private final Cluster cluster;
     private final Scheduler scheduler;
@@ -45,7 +45,7 @@ final class Timetable {
     private long turnedAwayBefore;
     private CpuWait cpuWaitBefore = CpuWait.UNKNOWN;
 
-    Timetable(
+    public Timetable(
             Scenario scenario,
             Cluster cluster,
             Recorder recorder,
@@ -90,7 +90,7 @@ final class Timetable {
     }
 
     /// Prepares the strikes that hit the first start, or that aim at a role. Call it before the cluster starts.
-    void armForStart() {
+    public void armForStart() {
         rounds.current().armForStart();
         if (scenario.plan().hasRoles()) {
             cluster.watchWrites();
@@ -228,7 +228,7 @@ final class Timetable {
     }
 
     /// By how much the load has exceeded its planned time; negative while some of that is left.
-    long exceededNanos() {
+    public long exceededNanos() {
         return elapsedNanos() - scenario.spec().time().toNanos();
     }
 
@@ -246,7 +246,7 @@ final class Timetable {
     }
 
     /// The strikes so far, with their actual times and nodes.
-    List<Strike> strikes() {
+    public List<Strike> strikes() {
         return rounds.made();
     }
 

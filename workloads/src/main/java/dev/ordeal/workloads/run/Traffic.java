@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Supplies the clients with timed operations: those of the warm-up, those of the plan, and more if the load lasts longer than
 /// planned.
-final class Traffic {
+public final class Traffic {
     private final Scenario scenario;
     private final Scheduler scheduler;
     private final Clients clients;
@@ -32,7 +32,7 @@ final class Traffic {
     /// Null until the load begins.
     private @Nullable Arrivals ofLoad;
 
-    Traffic(
+    public Traffic(
             Scenario scenario,
             Scheduler scheduler,
             Clients clients,
@@ -50,12 +50,12 @@ final class Traffic {
     }
 
     /// Waits for the cluster between faults, and holds back operations while it is silent.
-    RecoveryWait recoveryWait() {
+    public RecoveryWait recoveryWait() {
         return recoveryWait;
     }
 
     /// Sends a rising load until `control` has chosen a rate or the run is stopped. Completes when its operations have ended.
-    CompletableFuture<Void> warmUp(RateControl control, RunStop stop) {
+    public CompletableFuture<Void> warmUp(RateControl control, RunStop stop) {
         rate = control;
         Polling polling = new Polling(scheduler);
         CompletableFuture<Void> warm =
@@ -70,12 +70,12 @@ final class Traffic {
                 .thenAccept(idle -> {});
     }
 
-    boolean hasWarmUp() {
+    public boolean hasWarmUp() {
         return rate != null;
     }
 
     /// Empty unless the warm-up has ended.
-    Optional<ChosenRate> chosenRate() {
+    public Optional<ChosenRate> chosenRate() {
         return Optional.ofNullable(rate).flatMap(RateControl::result);
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Operations that must all succeed, such as the final reads of every key. It repeats a failed one as a new operation. Those of one name have succeeded
 /// before those of the next begin.
-final class UntilAnswered {
+public final class UntilAnswered {
     /// After this many failures without a success, the system is unlikely to answer any of the operations soon.
     private static final int MAX_FAILURES_IN_A_ROW = 100;
 
@@ -37,23 +37,23 @@ final class UntilAnswered {
     /// @param node the node that must answer; null: any
     private record Next(Operation operation, int client, @Nullable NodeId node) {}
 
-    UntilAnswered(Workload workload, Clients clients) {
+    public UntilAnswered(Workload workload, Clients clients) {
         this.workload = workload;
         this.clients = clients;
     }
 
     /// Limits the retries to a few per second while all operations fail. Otherwise a system that answers every read with an
     /// immediate error gets thousands of requests per second, for as long as the run waits. One success ends the back-off.
-    UntilAnswered backingOff() {
+    public UntilAnswered backingOff() {
         backsOff = true;
         return this;
     }
 
-    void add(Operation operation, int client) {
+    public void add(Operation operation, int client) {
         add(new Next(operation, client, null));
     }
 
-    void add(Operation operation, NodeId node) {
+    public void add(Operation operation, NodeId node) {
         add(new Next(operation, 0, node));
     }
 
@@ -62,7 +62,7 @@ final class UntilAnswered {
     }
 
     /// Begins all operations for which a client is free. Call it repeatedly until it returns true: then all have succeeded.
-    boolean advance() {
+    public boolean advance() {
         requeueFailed();
         if (due.isEmpty() && failed.isEmpty() && clients.idle() && !later.isEmpty()) {
             due.addAll(later.pollFirstEntry().getValue());

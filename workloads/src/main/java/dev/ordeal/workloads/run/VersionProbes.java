@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// Compares two versions of an application. It sends equal batches of [KeyScripts] before, during and after a [Rollout], and records a
 /// [VersionBatch] for each. Most have fresh keys. In each state of the rollout, one more batch gets its last requests on objects
 /// that were created before the deployment.
-final class VersionProbes implements Rollout.Probes {
+public final class VersionProbes implements Rollout.Probes {
     /// Long enough for a job that runs every minute.
     private static final Duration SETTLE_IN_SIMULATION = Duration.ofSeconds(70);
 
@@ -68,7 +68,7 @@ final class VersionProbes implements Rollout.Probes {
     /// The last batch of the previous state, which the next one must be able to read.
     private List<Script> previous = List.of();
 
-    VersionProbes(Scenario plan, Cluster cluster, Clients clients, Recorder recorder) {
+    public VersionProbes(Scenario plan, Cluster cluster, Clients clients, Recorder recorder) {
         this.cluster = cluster;
         this.recorder = recorder;
         RunSpec spec = plan.spec();
@@ -84,12 +84,12 @@ final class VersionProbes implements Rollout.Probes {
     }
 
     /// Sends and records nothing more.
-    void cancel() {
+    public void cancel() {
         time.over().complete(null);
     }
 
     /// Call it before the load.
-    CompletableFuture<Void> probeOldVersion() {
+    public CompletableFuture<Void> probeOldVersion() {
         return warmUp().thenRun(() -> warmUpScripts = all.size())
                 .thenCompose(warm -> sendReferences(Stage.OLD))
                 .thenCompose(sent -> readAll(Stage.OLD_READS));
@@ -203,7 +203,7 @@ final class VersionProbes implements Rollout.Probes {
     }
 
     /// Call it after the load. Completes with the final reads that the user's checks need for its keys.
-    CompletableFuture<List<Operation>> probeNewVersion() {
+    public CompletableFuture<List<Operation>> probeNewVersion() {
         if (VersionChange.isUnfinished(history.get())) {
             cancel();
         }

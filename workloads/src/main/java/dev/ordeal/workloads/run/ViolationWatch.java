@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 
 /// Judges the history so far, whenever it is half as long again, until it finds a violation. That costs at most three times as much as
 /// judging the whole history once. The violation only ends the load; the verdict is that of the complete record.
-final class ViolationWatch {
+public final class ViolationWatch {
     private static final int FIRST_EVENTS = 100;
 
     /// For each event, and for a short history. A search that needs more is left to the end of the run.
@@ -39,11 +39,12 @@ final class ViolationWatch {
     /// A violation that the history so far shows.
     ///
     /// @param operation the last one in the evidence, or in the history if the evidence has none
-    record Seen(int operation, String sentence) {}
+    public record Seen(int operation, String sentence) {}
 
     /// Creates a watch for the checks of this plan, which calls `atViolation` on the scheduler's thread. In real time it judges on another
     /// thread. In simulated time it does not, because the moment of the violation must not depend on the speed of the machine.
-    static ViolationWatch of(Scenario scenario, Scheduler scheduler, Consumer<Seen> atViolation) {
+    public static ViolationWatch of(
+            Scenario scenario, Scheduler scheduler, Consumer<Seen> atViolation) {
         Executor thread =
                 task ->
                         RunThreads.of(scheduler, Thread.ofPlatform().daemon().name("judge"))

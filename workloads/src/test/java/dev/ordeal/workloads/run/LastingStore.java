@@ -28,22 +28,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A correct store for every built-in workload, whose data outlives a run. Its three nodes share that data, and have no faults.
-final class LastingStore implements Cluster {
+public final class LastingStore implements Cluster {
     private static final long LATENCY_NANOS = 2_000_000;
 
     private final Scheduler time;
     private final String workload;
 
     /// By key: a text, a number, a list or the balances of a bank.
-    final Map<String, Object> data = new HashMap<>();
+    public final Map<String, Object> data = new HashMap<>();
 
     /// The place where it keeps a key.
-    UnaryOperator<String> placeOf = key -> key;
+    public UnaryOperator<String> placeOf = key -> key;
 
     /// May replace an operation and its answer.
-    Function<Operation, @Nullable Completion> interception = operation -> null;
+    public Function<Operation, @Nullable Completion> interception = operation -> null;
 
-    LastingStore(Scheduler time, String workload) {
+    public LastingStore(Scheduler time, String workload) {
         this.time = time;
         this.workload = workload;
     }

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the load when faults are late. The strikes are planned for a time after the load, as if the cluster were too slow.
-final class LateFaultsTest {
+public final class LateFaultsTest {
     private static final long SECOND = 1_000_000_000L;
 
     @TempDir Path folder;
     private int made;
 
-    static final RunSpec SPEC = killingOne(new PrimaryBackup().name(), ClusterKind.SIM);
+    public static final RunSpec SPEC = killingOne(new PrimaryBackup().name(), ClusterKind.SIM);
 
     private static RunSpec killingOne(String system, ClusterKind cluster) {
         return new TestSpec(system, cluster)

@@ -36,32 +36,32 @@ import org.jspecify.annotations.Nullable;
 
 /// Registers on three nodes that share one map, as a cluster that accepts every fault. A node is silent while a fault
 /// hits it. Its optional bug is that the node which a fault has hit finds no values for two seconds afterwards.
-final class ToyStore implements Cluster {
-    static final long SECOND = 1_000_000_000L;
-    static final NodeId LEADER = new NodeId("n1");
+public final class ToyStore implements Cluster {
+    public static final long SECOND = 1_000_000_000L;
+    public static final NodeId LEADER = new NodeId("n1");
 
     /// A request as the clients' side of a sabotage sees it.
-    record Request(NodeId node, Operation operation, double chance, boolean isAfterLoad) {}
+    public record Request(NodeId node, Operation operation, double chance, boolean isAfterLoad) {}
 
     /// Replaces the answers to some requests.
-    record Interception(Predicate<Request> applies, Completion answer, long afterNanos) {}
+    public record Interception(Predicate<Request> applies, Completion answer, long afterNanos) {}
 
-    final List<Interception> interceptions = new ArrayList<>();
+    public final List<Interception> interceptions = new ArrayList<>();
     boolean hasBug;
-    boolean followersRefuse;
+    public boolean followersRefuse;
     long failoverNanos;
-    NodeId namedLeader = LEADER;
+    public NodeId namedLeader = LEADER;
 
     /// So many of the next injections do nothing, which their probes notice.
-    int duds;
+    public int duds;
 
     boolean bypassesLinks;
 
     /// How long a client takes to open, by the number of its process; 0: it is open at once.
-    LongUnaryOperator openingNanos = process -> 0;
+    public LongUnaryOperator openingNanos = process -> 0;
 
     /// The nodes whose reads return the state of so many nanoseconds ago.
-    final Map<NodeId, Long> lags = new HashMap<>();
+    public final Map<NodeId, Long> lags = new HashMap<>();
 
     private final Map<String, TreeMap<Long, String>> pastValues = new HashMap<>();
     private final Scheduler time;
@@ -74,7 +74,7 @@ final class ToyStore implements Cluster {
     private boolean isAfterLoad;
     private long lastId;
 
-    ToyStore(Scheduler time, long seed) {
+    public ToyStore(Scheduler time, long seed) {
         this.time = time;
         this.random = new SplittableRandom(seed);
     }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "The exit code is 1 if a correct program is reported as violated, or if the search has become much worse than that of --against."
         },
         sortOptions = false)
-final class ExploreBench extends OrdealCommand {
+public final class ExploreBench extends OrdealCommand {
     @Parameters(
             paramLabel = "PROGRAM/BUG",
             description =

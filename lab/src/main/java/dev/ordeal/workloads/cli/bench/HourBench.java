@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
             "It compares their CPU time and record with those of a tenth of the time, and counts the seeds that find a late loss of a change or of an old key."
         },
         mixinStandardHelpOptions = true)
-final class HourBench implements Callable<Integer> {
+public final class HourBench implements Callable<Integer> {
     private static final String ROW = "%-12s %-10s %14s %14s %12s %9s%n";
 
     @Spec private CommandSpec command;

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
-final class JudgeBench implements Callable<Integer> {
+public final class JudgeBench implements Callable<Integer> {
     private static final int MAX_OPERATIONS = 10_000_000;
 
     @Spec private CommandSpec command;

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
         description =
                 "Plays a year of small nightly runs, and compares the bookkeeping of the last nights with that of the nights up to the thirtieth.",
         mixinStandardHelpOptions = true)
-final class NightsBench implements Callable<Integer> {
+public final class NightsBench implements Callable<Integer> {
     private static final int EARLY = 30;
     private static final int SAMPLES = 9;
 

@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
-final class NodeBench implements Callable<Integer> {
+public final class NodeBench implements Callable<Integer> {
     private static final Duration WARM_UP = Duration.ofSeconds(4);
     private static final Duration DISK = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
-final class RestartBench implements Callable<Integer> {
+public final class RestartBench implements Callable<Integer> {
     private static final int REPETITIONS = 5;
 
     @Spec private CommandSpec command;

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
-final class RunnerBench implements Callable<Integer> {
+public final class RunnerBench implements Callable<Integer> {
     @Spec private CommandSpec command;
 
     @Option(

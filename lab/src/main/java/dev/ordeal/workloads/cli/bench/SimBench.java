@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
-final class SimBench implements Callable<Integer> {
+public final class SimBench implements Callable<Integer> {
     private static final int NODES = 5;
 
     /// A few seeds have a run that is a hundred times as long as the others, and would decide the result.

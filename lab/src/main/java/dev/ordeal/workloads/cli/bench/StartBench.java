@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
-final class StartBench implements Callable<Integer> {
+public final class StartBench implements Callable<Integer> {
     private static final int MANY = 50;
 
     @Spec private CommandSpec command;
