@@ -27,17 +27,19 @@
 
   <modules>
     <module>checker</module>
-    <module>virtual</module>
+    <module>modules/virtual</module>
     <module>node</module>
+    <module>modules/application-checks</module>
     <module>nemesis</module>
-    <module>applications</module>
-    <module>systems</module>
-    <module>record</module>
+    <module>modules/descriptions</module>
+    <module>modules/systems</module>
+    <module>modules/results</module>
     <module>workloads</module>
-    <module>search</module>
+    <module>modules/search</module>
     <module>junit</module>
-    <module>cli</module>
-    <module>lab</module>
+    <module>modules/cli</module>
+    <module>modules/lab</module>
+    <module>modules/benchmarks</module>
     <module>support/proofs</module>
     <module>support/bom</module>
   </modules>
@@ -154,6 +156,11 @@
       </dependency>
       <dependency>
         <groupId>dev.ordeal</groupId>
+        <artifactId>ordeal-application-checks</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
         <artifactId>ordeal-virtual</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -174,7 +181,7 @@
       </dependency>
       <dependency>
         <groupId>dev.ordeal</groupId>
-        <artifactId>ordeal-applications</artifactId>
+        <artifactId>ordeal-descriptions</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -22,6 +22,10 @@
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-checker</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-application-checks</artifactId>
+    </dependency>
     <!-- Optional: virtual time, for nodes in one JVM; Docker's libraries, for clusters of containers; Bouncy Castle, for the certificates
          of stubs; and JNA, for slow links between network namespaces. -->
     <dependency>

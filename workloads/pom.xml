@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-application-checks</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-nemesis</artifactId>
     </dependency>
     <dependency>

@@ -32,6 +32,11 @@
       </dependency>
       <dependency>
         <groupId>dev.ordeal</groupId>
+        <artifactId>ordeal-application-checks</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
         <artifactId>ordeal-virtual</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -42,7 +47,7 @@
       </dependency>
       <dependency>
         <groupId>dev.ordeal</groupId>
-        <artifactId>ordeal-applications</artifactId>
+        <artifactId>ordeal-descriptions</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

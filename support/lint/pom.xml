@@ -141,28 +141,32 @@
                 <root>${ordeal.testing}/java</root>
                 <root>${maven.multiModuleProjectDirectory}/checker/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/checker/src/test/java</root>
-                <root>${maven.multiModuleProjectDirectory}/virtual/src/main/java</root>
-                <root>${maven.multiModuleProjectDirectory}/virtual/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/virtual/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/virtual/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/nemesis/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/nemesis/src/test/java</root>
-                <root>${maven.multiModuleProjectDirectory}/applications/src/main/java</root>
-                <root>${maven.multiModuleProjectDirectory}/applications/src/test/java</root>
-                <root>${maven.multiModuleProjectDirectory}/systems/src/main/java</root>
-                <root>${maven.multiModuleProjectDirectory}/systems/src/test/java</root>
-                <root>${maven.multiModuleProjectDirectory}/record/src/main/java</root>
-                <root>${maven.multiModuleProjectDirectory}/record/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/descriptions/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/descriptions/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/systems/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/systems/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/results/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/results/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/workloads/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/workloads/src/test/java</root>
-                <root>${maven.multiModuleProjectDirectory}/search/src/main/java</root>
-                <root>${maven.multiModuleProjectDirectory}/search/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/search/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/search/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/junit/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/junit/src/test/java</root>
-                <root>${maven.multiModuleProjectDirectory}/cli/src/main/java</root>
-                <root>${maven.multiModuleProjectDirectory}/cli/src/test/java</root>
-                <root>${maven.multiModuleProjectDirectory}/lab/src/main/java</root>
-                <root>${maven.multiModuleProjectDirectory}/lab/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/cli/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/cli/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/lab/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/lab/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/application-checks/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/application-checks/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/benchmarks/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/benchmarks/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/support/proofs/src/test/java</root>
               </compileSourceRoots>
               <!-- Despite its name: only the files that changed since they passed. A clean build checks all. -->

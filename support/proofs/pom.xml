@@ -30,6 +30,11 @@
       <artifactId>ordeal-checker</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-application-checks</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -70,7 +70,7 @@
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>dev.ordeal.workloads.cli.Main</mainClass>
+                  <mainClass>dev.ordeal.cli.Main</mainClass>
                 </transformer>
               </transformers>
             </configuration>

@@ -50,7 +50,7 @@ END
   fi
   # Word splitting is what separates the options.
   # shellcheck disable=SC2086
-  "$jdk/bin/java" $untaught "-XX:$record=$samples/archive" $quiet $headers ${3:-} -cp "$1" dev.ordeal.workloads.cli.Training \
+  "$jdk/bin/java" $untaught "-XX:$record=$samples/archive" $quiet $headers ${3:-} -cp "$1" dev.ordeal.cli.Training \
     "$samples/1.jsonl" "$samples/null.jsonl" "$samples/ordeal.yaml" > /dev/null 2>&1 < /dev/null || rm -f "$samples/archive"
   # Other commands see the whole archive or none. An empty one says that it was tried.
   touch "$samples/archive"
@@ -114,7 +114,7 @@ start() {
   for option in $defaults; do overridden "$option" || tuning="$tuning $option"; done
   # The command in messages: only the name, if the PATH contains it. ordeal-docker passes its own name.
   case ":$PATH:" in *":${0%/*}:"*) program=${0##*/} ;; *) program=$0 ;; esac
-  set -- -cp "$class_path" -Dordeal.home="$home" -Dordeal.program="${ORDEAL_PROGRAM:-$program}" -Dlogback.configurationFile=logback-ordeal.xml -Dslf4j.internal.verbosity=ERROR dev.ordeal.workloads.cli.Ordeal "$@"
+  set -- -cp "$class_path" -Dordeal.home="$home" -Dordeal.program="${ORDEAL_PROGRAM:-$program}" -Dlogback.configurationFile=logback-ordeal.xml -Dslf4j.internal.verbosity=ERROR dev.ordeal.cli.Ordeal "$@"
   # Java can tell whether its standard output is a terminal, but not its standard error.
   if [ -t 2 ]; then set -- -Dordeal.stderr.terminal=true "$@"; fi
   # An archive that does not fit is passed over without a word. The JVM refuses one beside these options.

@@ -1,6 +1,13 @@
 package dev.ordeal.checker;
 
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.nodes.Invariants;
+import dev.ordeal.checker.nodes.NodeChecks;
+import dev.ordeal.checker.nodes.NodeFailures;
+import dev.ordeal.checker.nodes.TestCommands;
+import dev.ordeal.checker.progress.OperationProgress;
+import dev.ordeal.checker.progress.Progress;
+import dev.ordeal.checker.sufficiency.Assumptions;
 import java.util.Collection;
 import java.util.List;
 

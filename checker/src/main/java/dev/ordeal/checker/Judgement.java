@@ -1,7 +1,10 @@
 package dev.ordeal.checker;
 
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.judge.IncidentReview;
+import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.checker.reach.TestedMistake;
+import dev.ordeal.checker.sufficiency.Assumptions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.ordeal.checker;
 
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.nodes.RepeatedAnswers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

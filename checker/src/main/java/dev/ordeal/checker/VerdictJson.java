@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Writes and reads a judgement as `verdict.json`. Its keys are stable: `verdict`, `sentence`, `exitCode`, `findings` with `check`,
-/// `verdict`, `sentence`, `evidence` (or `progress`) and `details`, and `witnesses` with `key` and `order`. [Verification] needs
+/// `verdict`, `sentence`, `evidence` (or `progress`) and `details`, and `witnesses` with `key` and `order`. [Verification][dev.ordeal.checker.judge.Verification] needs
 /// these.
 public final class VerdictJson {
     private static final ObjectMapper MAPPER =

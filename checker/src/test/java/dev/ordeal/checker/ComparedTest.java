@@ -6,24 +6,26 @@ import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
-import dev.ordeal.checker.declared.DeclaredCheck;
-import dev.ordeal.checker.declared.Each;
-import dev.ordeal.checker.declared.NoErrors;
-import dev.ordeal.checker.declared.NoRows;
-import dev.ordeal.checker.declared.Promise;
-import dev.ordeal.checker.declared.Total;
-import dev.ordeal.checker.declared.Unique;
-import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.data.BankTotals;
+import dev.ordeal.checker.data.EventualSet;
+import dev.ordeal.checker.data.LockHolders;
+import dev.ordeal.checker.data.OffsetLog;
+import dev.ordeal.checker.data.QueueDelivery;
+import dev.ordeal.checker.data.Versions;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.nodes.Invariants;
+import dev.ordeal.checker.nodes.NodeChecks;
+import dev.ordeal.checker.nodes.NodeFailures;
+import dev.ordeal.checker.nodes.RepeatedAnswers;
+import dev.ordeal.checker.nodes.TestCommands;
+import dev.ordeal.checker.progress.OperationProgress;
+import dev.ordeal.checker.progress.Progress;
 import dev.ordeal.checker.reach.Goal;
-import dev.ordeal.checker.serial.SerialCheck;
-import dev.ordeal.checker.serial.VersionCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -75,7 +77,7 @@ final class ComparedTest {
                     row("TransactionCheck", "serializable list-append", ""),
                     row("Versions", Versions.REVISIONS, "read"));
 
-    /// These only pass findings on, or need a description and have a test of their own below.
+    /// These only pass findings on.
     private static final Set<String> WITHOUT_ROW =
             Set.of(
                     "Assumptions",
@@ -83,10 +85,7 @@ final class ComparedTest {
                     "Finding",
                     "Observations",
                     "RepeatedAnswers",
-                    "VerdictJson",
-                    "ReadRounds",
-                    "SerialCheck",
-                    "VersionCheck");
+                    "VerdictJson");
 
     private static final Pattern MAKES_VALID =
             Pattern.compile("new (Verdict\\.)?Valid\\(|Finding\\.of\\(|extends DataRules");
@@ -137,57 +136,6 @@ final class ComparedTest {
         assertThat(check(check, log))
                 .matches(finding ->
                         finding.isNotExercised() || finding.undecidedReason().isPresent());
-    }
-
-    private static History unanswered(String... operations) {
-        HistoryInMemory log = newRun();
-        for (int i = 0; i < operations.length; i++) {
-            log.invoke(2L * i + 1, i, operations[i], null, new Result.Unknown(), "n1", null, 0);
-            log.info(2L * i + 2, i, operations[i], null, "timed out");
-        }
-        return log.exactHistory();
-    }
-
-    @Test
-    void noKindOfDeclaredCheckHoldsIfNothingWasAnswered() {
-        List<Promise> promises =
-                List.of(
-                        new NoRows("select 1"),
-                        new Each("buy", 0, false),
-                        new Unique(List.of("/id"), "", 0),
-                        new Total(new TreeMap<>(Map.of("buy", "1")), "0", "", false),
-                        new NoErrors(List.of("5xx")));
-        assertThat(promises)
-                .<Class<?>>extracting(Object::getClass)
-                .containsExactlyInAnyOrder(Promise.class.getPermittedSubclasses());
-
-        for (Promise promise : promises) {
-            DeclaredCheck check =
-                    new DeclaredCheck(
-                            "sold",
-                            promise,
-                            new DeclaredCheck.Source(false, false, List.of()),
-                            new TreeMap<>(),
-                            false);
-            for (History history :
-                    List.of(unanswered(), unanswered("buy", DeclaredCheck.READ_PREFIX + "sold"))) {
-                assertThat(check.judge(history, Duration.ZERO).verdict())
-                        .as("%s", promise)
-                        .isInstanceOf(Verdict.Undecided.class);
-            }
-        }
-    }
-
-    @Test
-    void theChecksOfRacesAndVersionsDoNotHoldIfNothingWasAnswered() {
-        SerialCheck serial =
-                new SerialCheck(
-                        List.of(), List.of(), List.of(), List.of(), false, false, false, List.of(),
-                        Map.of(), null);
-
-        assertThat(serial.judge(unanswered("buy")).verdict()).isInstanceOf(Verdict.Undecided.class);
-        assertThat(VersionCheck.judge(unanswered("buy"), null, false).verdict())
-                .isInstanceOf(Verdict.Undecided.class);
     }
 
     @Test

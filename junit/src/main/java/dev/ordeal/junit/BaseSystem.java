@@ -1,8 +1,8 @@
 package dev.ordeal.junit;
 
+import dev.ordeal.descriptions.yaml.YamlSource;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
-import dev.ordeal.systems.yaml.YamlSource;
 import dev.ordeal.workloads.session.RunOrigin;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.ordeal.junit;
 
 import dev.ordeal.checker.Judge;
-import dev.ordeal.checker.KnownOperations;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.data.KnownOperations;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Import;
 import dev.ordeal.checker.history.InModelsWords;

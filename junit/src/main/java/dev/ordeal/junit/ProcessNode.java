@@ -1,9 +1,9 @@
 package dev.ordeal.junit;
 
+import dev.ordeal.descriptions.fetch.Commands;
 import dev.ordeal.nemesis.cluster.ExitWords;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached.State;
-import dev.ordeal.systems.fetch.Commands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

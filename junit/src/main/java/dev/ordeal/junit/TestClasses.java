@@ -21,6 +21,7 @@ final class TestClasses extends URLClassLoader implements WatchedClasses {
             Stream.of(
                             Ordeal.class.getName(),
                             "dev.ordeal.checker.Judge",
+                            "dev.ordeal.applicationchecks.serial.SerialCheck",
                             "dev.ordeal.workloads.workload.Workload",
                             "dev.ordeal.nemesis.client.Client",
                             "dev.ordeal.results.record.Folders",

@@ -17,7 +17,7 @@ import org.junit.platform.testkit.engine.Event;
 @Timeout(600)
 final class KeptFindingIT {
     private static final Path STORE =
-            Path.of(System.getProperty("ordeal.home"), "lab/src/test/resources/explored");
+            Path.of(System.getProperty("ordeal.home"), "modules/lab/src/test/resources/explored");
 
     @TempDir private static Path directory;
 

@@ -3,7 +3,7 @@ package dev.ordeal.checker.history;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// Stands for the format with this name in `dev.ordeal.formats`, which the judge does not import.
+/// Stands for the format with this name in `dev.ordeal.checker.formats`, which the judge does not import.
 record ForeignFormat(String name) implements HistoryFormat {
     private HistoryFormat implementation() {
         for (HistoryFormat format : Formats.FOREIGN.formats()) {

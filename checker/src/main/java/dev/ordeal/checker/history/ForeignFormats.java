@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What `dev.ordeal.formats` knows about the files of other tools. It names its implementation in `META-INF/services`. A format of your
+/// What `dev.ordeal.checker.formats` knows about the files of other tools. It names its implementation in `META-INF/services`. A format of your
 /// own is a [HistoryFormat], and needs nothing of this.
 public interface ForeignFormats {
     /// Who made a call or a return, on which key, and when.

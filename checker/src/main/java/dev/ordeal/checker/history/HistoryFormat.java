@@ -3,7 +3,7 @@ package dev.ordeal.checker.history;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// A file format of histories: those of other tools are in `dev.ordeal.formats`. Further jars name theirs in
+/// A file format of histories: those of other tools are in `dev.ordeal.checker.formats`. Further jars name theirs in
 /// `META-INF/services/dev.ordeal.checker.history.HistoryFormat`.
 public interface HistoryFormat {
     /// The name on the command line: `jepsen-edn`.

@@ -9,7 +9,7 @@ import dev.ordeal.nemesis.cluster.ProcessIdentity;
 import dev.ordeal.nemesis.cluster.ProcessMark;
 import dev.ordeal.nemesis.cluster.UserFolder;
 import dev.ordeal.nemesis.cluster.Watchdog;
-import dev.ordeal.nemesis.jvm.ProgramWithStreams;
+import dev.ordeal.nemesis.virtual.ProgramWithStreams;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

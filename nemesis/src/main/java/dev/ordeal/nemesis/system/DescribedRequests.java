@@ -1,8 +1,8 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.applicationchecks.declared.RequestTemplates;
+import dev.ordeal.applicationchecks.serial.SerialCheck;
 import dev.ordeal.checker.api.Internal;
-import dev.ordeal.checker.declared.RequestTemplates;
-import dev.ordeal.checker.serial.SerialCheck;
 import java.util.Optional;
 
 /// A system whose operations are data, so that a report can repeat them without Ordeal.

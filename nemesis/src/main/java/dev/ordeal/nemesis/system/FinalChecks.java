@@ -1,8 +1,8 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.applicationchecks.declared.DeclaredCheck;
+import dev.ordeal.applicationchecks.serial.SerialCheck;
 import dev.ordeal.checker.api.Internal;
-import dev.ordeal.checker.declared.DeclaredCheck;
-import dev.ordeal.checker.serial.SerialCheck;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

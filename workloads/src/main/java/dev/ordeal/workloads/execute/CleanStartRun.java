@@ -1,18 +1,18 @@
 package dev.ordeal.workloads.execute;
 
+import dev.ordeal.applicationchecks.serial.VersionCheck;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.history.Formats;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.serial.VersionCheck;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.plan.OldVersion;
 import dev.ordeal.workloads.plan.OldVersion.Runs;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.run.RunException;
+import dev.ordeal.workloads.run.control.RunException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Objects;

@@ -2,8 +2,8 @@ package dev.ordeal.workloads.execute;
 
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
-import dev.ordeal.checker.Sufficiency;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.sufficiency.Sufficiency;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.plan.Extension;

@@ -41,7 +41,7 @@ public record Outcome(
     /// @param expected the "sometimes" assertions, and whether each one held
     /// @param usedFiles the paths that the programs started or read
     /// @param notes for the user, on what could not be observed
-    /// @param errorWarnings as [dev.ordeal.results.report.ErrorWarnings#byStatus] gives them
+    /// @param errorWarnings as [dev.ordeal.results.report.advice.ErrorWarnings#byStatus] gives them
     /// @param lateMessages those that each [Injection.Late] has hit, by its seed
     public record Trace(
             List<Event> events,

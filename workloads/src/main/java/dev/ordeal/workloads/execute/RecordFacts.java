@@ -1,6 +1,6 @@
 package dev.ordeal.workloads.execute;
 
-import dev.ordeal.checker.serial.VersionCheck;
+import dev.ordeal.applicationchecks.serial.VersionCheck;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.Systems;

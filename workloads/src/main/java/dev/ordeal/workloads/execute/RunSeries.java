@@ -1,8 +1,8 @@
 package dev.ordeal.workloads.execute;
 
+import dev.ordeal.applicationchecks.declared.EarlierResult;
+import dev.ordeal.applicationchecks.declared.LateWork;
 import dev.ordeal.checker.Judgement;
-import dev.ordeal.checker.declared.EarlierResult;
-import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.Map;

@@ -15,7 +15,7 @@ import dev.ordeal.virtual.agent.ChildJvm;
 import dev.ordeal.virtual.agent.Debugger;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.run.RunException;
+import dev.ordeal.workloads.run.control.RunException;
 import dev.ordeal.workloads.session.PluginLoader;
 import dev.ordeal.workloads.session.ProcessorTime;
 import java.io.BufferedReader;

@@ -35,14 +35,20 @@ final class SimulatedJvmMain {
                     "com.fasterxml.jackson.core",
                     "com.fasterxml.jackson.databind");
 
-    /// What these keep in static fields is constant, a cache, or a [ProcessLocal][dev.ordeal.nemesis.jvm.ProcessLocal]. Nobody knows that of
+    /// What these keep in static fields is constant, a cache, or a [ProcessLocal][dev.ordeal.nemesis.virtual.ProcessLocal]. Nobody knows that of
     /// plugins and of the libraries of clients.
     private static final List<String> STATELESS =
             List.of(
+                    "dev.ordeal.applicationchecks",
+                    "dev.ordeal.benchmarks",
                     "dev.ordeal.checker",
+                    "dev.ordeal.cli",
+                    "dev.ordeal.descriptions",
+                    "dev.ordeal.lab",
                     "dev.ordeal.nemesis",
                     "dev.ordeal.node",
                     "dev.ordeal.results",
+                    "dev.ordeal.search",
                     "dev.ordeal.systems",
                     "dev.ordeal.workloads",
                     "ch.qos.logback",

@@ -1,10 +1,10 @@
 package dev.ordeal.workloads.execute;
 
+import dev.ordeal.applicationchecks.declared.EarlierResult;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.bounds.Bounds;
-import dev.ordeal.checker.declared.EarlierResult;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.cluster.ClusterException;
@@ -13,7 +13,7 @@ import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.results.record.EncryptedLinks;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.results.report.ErrorWarnings;
+import dev.ordeal.results.report.advice.ErrorWarnings;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.Failure;

@@ -1,13 +1,13 @@
 package dev.ordeal.workloads.execute;
 
-import dev.ordeal.checker.declared.LateWork;
+import dev.ordeal.applicationchecks.declared.LateWork;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.EventLoop;
-import dev.ordeal.nemesis.jvm.ChangedFiles;
-import dev.ordeal.nemesis.jvm.ContainerNotes;
-import dev.ordeal.nemesis.jvm.LinuxCluster;
+import dev.ordeal.nemesis.virtual.ChangedFiles;
+import dev.ordeal.nemesis.virtual.ContainerNotes;
+import dev.ordeal.nemesis.virtual.LinuxCluster;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.plan.Patience;

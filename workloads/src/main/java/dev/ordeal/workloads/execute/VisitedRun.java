@@ -1,7 +1,7 @@
 package dev.ordeal.workloads.execute;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
-import dev.ordeal.nemesis.jvm.NodeVisit;
+import dev.ordeal.nemesis.virtual.NodeVisit;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.plan.Scenario;

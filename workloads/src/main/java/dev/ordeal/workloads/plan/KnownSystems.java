@@ -1,12 +1,12 @@
 package dev.ordeal.workloads.plan;
 
-import dev.ordeal.nemesis.jvm.ProcessLocal;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.nemesis.virtual.ProcessLocal;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.workload.JavaTest;
+import java.util.List;
 
 /// Whether the nodes of a run may have data from before it.
 public enum OldDataRisk {
@@ -17,8 +18,9 @@ public enum OldDataRisk {
     /// The nodes were running before, so every earlier run has left its data there.
     FROM_EARLIER_RUNS;
 
-    /// The package of Ordeal's own adapters, which start their nodes on empty directories.
-    private static final String OWN_ADAPTERS = "dev.ordeal.systems.";
+    /// The packages of Ordeal's own adapters, which start their nodes on empty directories.
+    private static final List<String> OWN_ADAPTERS =
+            List.of("dev.ordeal.systems.", "dev.ordeal.descriptions.", "dev.ordeal.lab.raft.");
 
     public static OldDataRisk of(Scenario scenario) {
         RunSpec spec = scenario.spec();
@@ -39,7 +41,8 @@ public enum OldDataRisk {
             return NONE;
         }
         boolean isDescribed = system instanceof ClientSessions;
-        return isDescribed || !system.getClass().getName().startsWith(OWN_ADAPTERS)
+        return isDescribed
+                        || OWN_ADAPTERS.stream().noneMatch(system.getClass().getName()::startsWith)
                 ? FROM_IMAGE
                 : NONE;
     }

@@ -1,13 +1,13 @@
 package dev.ordeal.workloads.plan;
 
+import dev.ordeal.applicationchecks.declared.DeclaredCheck;
+import dev.ordeal.applicationchecks.declared.RequestTemplates;
+import dev.ordeal.applicationchecks.serial.SerialCheck;
+import dev.ordeal.applicationchecks.serial.VersionCheck;
 import dev.ordeal.checker.Check;
 import dev.ordeal.checker.CheckRole;
-import dev.ordeal.checker.StaleReadsCheck;
 import dev.ordeal.checker.api.Internal;
-import dev.ordeal.checker.declared.DeclaredCheck;
-import dev.ordeal.checker.declared.RequestTemplates;
-import dev.ordeal.checker.serial.SerialCheck;
-import dev.ordeal.checker.serial.VersionCheck;
+import dev.ordeal.checker.data.StaleReadsCheck;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;

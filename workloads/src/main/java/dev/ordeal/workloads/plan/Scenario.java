@@ -1,9 +1,9 @@
 package dev.ordeal.workloads.plan;
 
+import dev.ordeal.applicationchecks.serial.Purpose;
+import dev.ordeal.applicationchecks.serial.SerialCheck;
+import dev.ordeal.applicationchecks.serial.VersionCheck;
 import dev.ordeal.checker.CheckRole;
-import dev.ordeal.checker.serial.Purpose;
-import dev.ordeal.checker.serial.SerialCheck;
-import dev.ordeal.checker.serial.VersionCheck;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;

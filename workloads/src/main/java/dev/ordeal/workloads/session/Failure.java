@@ -4,7 +4,7 @@ import dev.ordeal.checker.history.HistoryFormatException;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.results.record.RecordException;
-import dev.ordeal.workloads.run.RunException;
+import dev.ordeal.workloads.run.control.RunException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

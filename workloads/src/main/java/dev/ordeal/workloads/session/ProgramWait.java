@@ -1,11 +1,11 @@
 package dev.ordeal.workloads.session;
 
+import dev.ordeal.applicationchecks.declared.EarlierResult;
+import dev.ordeal.applicationchecks.declared.LateWork;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.declared.EarlierResult;
-import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.system.CheckProgram;

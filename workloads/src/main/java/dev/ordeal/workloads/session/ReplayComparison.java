@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.checker.KeyProbe;
+import dev.ordeal.checker.events.KeyProbe;
 import dev.ordeal.checker.history.NemesisCodec;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.history.Responses;

@@ -1,10 +1,10 @@
 package dev.ordeal.workloads.session;
 
-import dev.ordeal.nemesis.jvm.LinuxCluster;
-import dev.ordeal.nemesis.jvm.Variables;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.nemesis.virtual.LinuxCluster;
+import dev.ordeal.nemesis.virtual.Variables;
 import dev.ordeal.results.record.OrdealBuild;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
@@ -141,7 +141,7 @@ public record RunInputs(
                                 "workloads/execute/Session",
                                 "nemesis/NodeId",
                                 "virtual/Simulation",
-                                "systems/DescribedSystem")
+                                "descriptions/DescribedSystem")
                         .map(type ->
                                 String.valueOf(
                                         RunInputs.class.getResource(

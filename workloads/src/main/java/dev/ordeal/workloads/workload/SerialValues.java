@@ -1,7 +1,7 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.applicationchecks.serial.SerialKeys;
 import dev.ordeal.checker.api.Internal;
-import dev.ordeal.checker.serial.SerialKeys;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.OwnLoad;
 import java.util.LinkedHashMap;

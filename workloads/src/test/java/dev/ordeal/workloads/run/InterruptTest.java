@@ -13,7 +13,7 @@ import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.sim.VirtualTime;
-import dev.ordeal.results.report.Summary;
+import dev.ordeal.results.report.summary.Summary;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;

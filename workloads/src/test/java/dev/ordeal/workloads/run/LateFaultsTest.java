@@ -2,10 +2,10 @@ package dev.ordeal.workloads.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checker.FaultCounts;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.sufficiency.FaultCounts;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;

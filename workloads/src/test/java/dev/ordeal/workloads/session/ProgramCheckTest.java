@@ -2,6 +2,8 @@ package dev.ordeal.workloads.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.applicationchecks.declared.EarlierResult;
+import dev.ordeal.applicationchecks.declared.LateWork;
 import dev.ordeal.checker.Check;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Expectations;
@@ -12,8 +14,6 @@ import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.bounds.Bounds;
-import dev.ordeal.checker.declared.EarlierResult;
-import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.HistoryWriter;
 import dev.ordeal.checker.history.NemesisEvent;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Judge;
-import dev.ordeal.checker.RotatingWindow;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.bounds.Budget;
+import dev.ordeal.checker.data.RotatingWindow;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryBuilder;
 import dev.ordeal.checker.history.Result;

@@ -2,8 +2,8 @@ package dev.ordeal.checker.linear;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checker.RotatingWindow;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.data.RotatingWindow;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.linear.RandomHistories.Calls;
 import dev.ordeal.checker.linear.RandomHistories.Shape;

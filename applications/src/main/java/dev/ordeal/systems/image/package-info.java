@@ -1,5 +1,0 @@
-/// Container images as directories in the user's cache, which need neither an engine nor root. Start reading at `Images`.
-@NullMarked
-package dev.ordeal.systems.image;
-
-import org.jspecify.annotations.NullMarked;

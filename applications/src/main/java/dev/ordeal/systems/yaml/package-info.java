@@ -1,6 +1,0 @@
-/// Systems that a file describes: `ordeal.yaml` has the command that starts a node, and a program in any language is the client.
-/// docs/your-system.md explains the file. Start reading at [dev.ordeal.systems.yaml.YamlSystem].
-@NullMarked
-package dev.ordeal.systems.yaml;
-
-import org.jspecify.annotations.NullMarked;

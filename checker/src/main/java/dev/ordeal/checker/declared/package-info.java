@@ -1,5 +1,0 @@
-/// The checks that a description declares instead of a program, and the rule that late work is not lost. Begin with `DeclaredCheck`.
-@NullMarked
-package dev.ordeal.checker.declared;
-
-import org.jspecify.annotations.NullMarked;

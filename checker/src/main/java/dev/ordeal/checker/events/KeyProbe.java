@@ -1,0 +1,44 @@
+package dev.ordeal.checker.events;
+
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The result of repeating an operation on one key after the final reads. The history has it as an event and not as operations, because
+/// checks would miss their effects in what was read before.
+///
+/// @param timeNanos when the last attempt ended
+/// @param error of the last attempt; null if it was answered
+@Internal
+public record KeyProbe(
+        long timeNanos, String operation, String key, int attempts, @Nullable String error) {
+    public static final String EVENT = "key-probe";
+
+    public NemesisEvent event() {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("operation", operation);
+        fields.put("key", key);
+        fields.put("attempts", attempts);
+        fields.put("error", error);
+        return new NemesisEvent.Foreign(timeNanos, EVENT, fields);
+    }
+
+    public static List<KeyProbe> allIn(History history) {
+        return history.nemesis(NemesisEvent.Foreign.class)
+                .filter(event -> event.f().equals(EVENT))
+                .map(event ->
+                        new KeyProbe(
+                                event.timeNanos(),
+                                String.valueOf(event.value().get("operation")),
+                                String.valueOf(event.value().get("key")),
+                                event.value().get("attempts") instanceof Number attempts
+                                        ? attempts.intValue()
+                                        : 0,
+                                event.value().get("error") instanceof String error ? error : null))
+                .toList();
+    }
+}

@@ -1,0 +1,50 @@
+package dev.ordeal.checker.events;
+
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The fact that the machine had too few CPUs for a run in real time.
+///
+/// @param waitingPercent of the time in which the runner had work to do, the part in which it waited for a CPU
+/// @param rate the operations per second that fit the share of the CPUs which the run got
+@Internal
+public record Overload(long waitingPercent, long rate) {
+    private static final String EVENT = "overloaded";
+
+    public NemesisEvent toEvent(long timeNanos) {
+        return new NemesisEvent.Foreign(
+                timeNanos,
+                EVENT,
+                new TreeMap<>(Map.of("waitingPercent", waitingPercent, "rate", rate)));
+    }
+
+    public static Optional<Overload> in(History history) {
+        for (NemesisEvent event : history.nemesis()) {
+            if (event instanceof NemesisEvent.Foreign foreign
+                    && foreign.f().equals(EVENT)
+                    && foreign.value().get("waitingPercent") instanceof Number waiting
+                    && foreign.value().get("rate") instanceof Number lowerRate) {
+                return Optional.of(new Overload(waiting.longValue(), lowerRate.longValue()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// What to change, as the end of an undecided verdict.
+    public String advice() {
+        return "the machine was overloaded, so try --rate " + rate;
+    }
+
+    public String sentence() {
+        return String.format(
+                Locale.ROOT,
+                "the machine was overloaded, and Ordeal spent %d %% of its working time waiting for a CPU: stop other programs, or try --rate %d",
+                waitingPercent,
+                rate);
+    }
+}

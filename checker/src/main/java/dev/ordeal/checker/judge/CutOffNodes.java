@@ -1,0 +1,193 @@
+package dev.ordeal.checker.judge;
+
+import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.diagnosis.Diagnosis;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.NemesisEvent.Direction;
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.linear.Plural;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Nodes that a partition had cut off from the majority, and that still answered clients. That is no violation by itself: a system may promise
+/// only old values there. It is the headline of a violation whose evidence has such an answer, because it says where to look.
+public final class CutOffNodes {
+    /// @param untilNanos [Long#MAX_VALUE] if it lasted to the end
+    private record Isolation(String node, long sinceNanos, long untilNanos) {
+        boolean contains(Operation operation) {
+            return operation.outcome() == Outcome.OK
+                    && node.equals(operation.node())
+                    && operation.invokedNanos() >= sinceNanos
+                    && operation.returnedNanos() <= untilNanos;
+        }
+    }
+
+    private final History history;
+    private final Set<String> nodes = new TreeSet<>();
+    private final List<Isolation> isolations = new ArrayList<>();
+
+    private CutOffNodes(History history) {
+        this.history = history;
+        IntStream.range(0, history.size())
+                .mapToObj(history::node)
+                .filter(Objects::nonNull)
+                .forEach(nodes::add);
+        for (NemesisEvent event : history.nemesis()) {
+            if (event instanceof NemesisEvent.FaultInjected injected) {
+                nodes.addAll(injected.nodes());
+                injected.cut().forEach(link -> nodes.addAll(List.of(link.from(), link.to())));
+            }
+        }
+        findIsolations();
+    }
+
+    /// Puts such a node before the sentence of each violation that it is a part of.
+    public static List<Finding> named(List<Finding> findings, History history) {
+        boolean cut =
+                history.nemesis().stream()
+                        .anyMatch(event ->
+                                event instanceof NemesisEvent.FaultInjected injected
+                                        && !injected.cut().isEmpty());
+        if (!cut || findings.stream().noneMatch(Finding::isViolated)) {
+            return findings;
+        }
+        CutOffNodes cutOff = new CutOffNodes(history);
+        return findings.stream().map(cutOff::named).toList();
+    }
+
+    private Finding named(Finding finding) {
+        if (!(finding.verdict() instanceof Verdict.Violated(String sentence, var evidence))) {
+            return finding;
+        }
+        // The sentence describes only the first piece. If that has the nodes' own records, they say
+        // more.
+        Evidence piece = evidence.getFirst();
+        if (!piece.nodeFacts().isEmpty()) {
+            return finding;
+        }
+        Optional<Isolation> isolation =
+                suspects(piece)
+                        .flatMap(it -> isolations.stream().filter(one -> one.contains(it)))
+                        .findFirst();
+        return isolation
+                .map(it ->
+                        finding.with(new Verdict.Violated(words(it) + "; " + sentence, evidence)))
+                .orElse(finding);
+    }
+
+    /// The operations that may be wrong, the latest first. The last one is what no order explains. An earlier change
+    /// may have been acknowledged too soon, but an earlier read only shows what the right answer was.
+    private Stream<Operation> suspects(Evidence piece) {
+        List<Operation> operations =
+                piece.operations().stream()
+                        .sorted(Comparator.reverseOrder())
+                        .map(history::operation)
+                        .toList();
+        Predicate<Operation> reads =
+                operation -> Operation.reads(operation.f(), operation.argument());
+        return piece.kind().equals(Diagnosis.STALE_READ)
+                ? operations.stream().filter(reads).limit(1)
+                : operations.stream()
+                        .filter(
+                                reads.negate()
+                                        .or(operation -> operation.equals(operations.getFirst())));
+    }
+
+    private void findIsolations() {
+        Map<Object, List<Direction>> cuts = new HashMap<>();
+        Map<String, Long> since = new TreeMap<>();
+        Set<Object> without = withoutEffect();
+        for (NemesisEvent event : history.nemesis()) {
+            if (event instanceof NemesisEvent.FaultInjected it
+                    && !without.contains(it.fault().strike())) {
+                cuts.put(it.fault().strike(), it.cut());
+            } else if (event instanceof NemesisEvent.FaultLifted it) {
+                cuts.remove(it.fault().strike());
+            } else {
+                continue;
+            }
+            for (String node : nodes) {
+                if (isCutOff(node, cuts.values())) {
+                    since.putIfAbsent(node, event.timeNanos());
+                } else if (since.containsKey(node)) {
+                    isolations.add(new Isolation(node, since.remove(node), event.timeNanos()));
+                }
+            }
+        }
+        since.forEach((node, nanos) -> isolations.add(new Isolation(node, nanos, Long.MAX_VALUE)));
+    }
+
+    /// Strikes that were probed, and had no effect.
+    private Set<Object> withoutEffect() {
+        Set<Object> without = new HashSet<>();
+        Set<Object> effective = new HashSet<>();
+        for (NemesisEvent event : history.nemesis()) {
+            if (event instanceof NemesisEvent.FaultProbed it) {
+                (it.effective() ? effective : without).add(it.fault().strike());
+            }
+        }
+        without.removeAll(effective);
+        return without;
+    }
+
+    /// Whether a node can exchange messages only with a minority, itself included.
+    private boolean isCutOff(String node, Collection<List<Direction>> cuts) {
+        Set<String> unreachable = new HashSet<>();
+        for (List<Direction> cut : cuts) {
+            for (Direction link : cut) {
+                if (link.from().equals(node)) {
+                    unreachable.add(link.to());
+                } else if (link.to().equals(node)) {
+                    unreachable.add(link.from());
+                }
+            }
+        }
+        return 2 * (nodes.size() - unreachable.size()) <= nodes.size();
+    }
+
+    private String words(Isolation isolation) {
+        int reads = 0;
+        int writes = 0;
+        for (int i = 0; i < history.size(); i++) {
+            if (isolation.node.equals(history.node(i))) {
+                Operation operation = history.operation(i);
+                if (isolation.contains(operation)) {
+                    boolean read = Operation.reads(operation.f(), operation.argument());
+                    reads += read ? 1 : 0;
+                    writes += read ? 0 : 1;
+                }
+            }
+        }
+        List<String> served = new ArrayList<>();
+        if (writes > 0) {
+            served.add("acknowledged " + Plural.plain(writes, "write"));
+        }
+        if (reads > 0) {
+            served.add("answered " + Plural.plain(reads, "read"));
+        }
+        return String.format(
+                Locale.ROOT,
+                "cut-off node: %s was cut off from the majority since %.2f s, and still %s",
+                isolation.node,
+                isolation.sinceNanos / 1e9,
+                String.join(" and ", served));
+    }
+}

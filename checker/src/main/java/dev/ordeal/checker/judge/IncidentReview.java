@@ -1,0 +1,139 @@
+package dev.ordeal.checker.judge;
+
+import dev.ordeal.checker.CheckRole;
+import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.events.Overload;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Incident;
+import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
+import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.RunPhase;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Reviews the findings of a run in the light of its [incidents][Incident]. A violation that an incident explains becomes undecided,
+/// and any other violation stands. A run that an incident has ended is never valid.
+///
+/// | incident | explains |
+/// |---|---|
+/// | one that may crash nodes | whatever was observed after it began |
+/// | a suspension of Ordeal | a lock that went wrong after it began, since its lease may have expired; missing progress, if it lasted beyond the load |
+public final class IncidentReview {
+    /// The figures of the assumptions that [Judgement][dev.ordeal.checker.Judgement] reads.
+    public static final String INCIDENTS = "incidents";
+
+    public static final String SLOWDOWN = "slowdown";
+
+    private static final Set<String> LEASED_OPERATIONS = Set.of("acquire", "release");
+
+    private final History history;
+    private final List<Incident> incidents;
+
+    public IncidentReview(History history) {
+        this.history = history;
+        this.incidents = Incident.allIn(history);
+    }
+
+    /// Returns the finding without the evidence that an incident explains.
+    public Finding review(Finding finding) {
+        if (!finding.isAboutAPromise()) {
+            return noteEnvironment(finding);
+        }
+        if (incidents.isEmpty()
+                || !(finding.verdict()
+                        instanceof Verdict.Violated(String sentence, var evidence))) {
+            return finding;
+        }
+        List<Evidence> unexplained =
+                evidence.stream().filter(piece -> findCause(finding, piece).isEmpty()).toList();
+        Optional<Incident> cause = findCause(finding, evidence.getFirst());
+        if (unexplained.isEmpty()) {
+            String why =
+                    "%s, which may explain this: %s"
+                            .formatted(cause.orElseThrow().sentence(), sentence);
+            return new Finding(
+                    finding.check(),
+                    new Verdict.Undecided(why, evidence),
+                    List.of(),
+                    finding.details());
+        }
+        String headline = cause.isEmpty() ? sentence : unexplained.getFirst().sentence();
+        return finding.with(new Verdict.Violated(headline, unexplained));
+    }
+
+    private Optional<Incident> findCause(Finding finding, Evidence evidence) {
+        return incidents.stream()
+                .filter(incident -> explains(incident, finding, evidence))
+                .findFirst();
+    }
+
+    private boolean explains(Incident incident, Finding finding, Evidence evidence) {
+        boolean isOfProgress = CheckRole.ofBuiltIn(finding.check()) == CheckRole.PROGRESS;
+        boolean isLater = observedNanos(evidence) >= incident.fromNanos();
+        if (incident.kind().mayCrashNodes()) {
+            return isOfProgress || isLater;
+        }
+        if (incident.kind() != Incident.Kind.SUSPENDED) {
+            return false;
+        }
+        return isOfProgress
+                ? incident.toNanos() >= history.enteredNanos(RunPhase.HEAL)
+                : isLater
+                        && evidence.operations().stream()
+                                .map(history::f)
+                                .anyMatch(LEASED_OPERATIONS::contains);
+    }
+
+    /// Returns the time from which the record shows the violation. Evidence without any time counts as the earliest, so that it stands.
+    private long observedNanos(Evidence evidence) {
+        long latest = Objects.requireNonNullElse(evidence.atNanos(), Long.MIN_VALUE);
+        for (int operation : evidence.operations()) {
+            boolean isOpen = history.outcome(operation) == Outcome.UNKNOWN;
+            latest =
+                    Math.max(
+                            latest,
+                            isOpen
+                                    ? history.invokedNanos(operation)
+                                    : history.returnedNanos(operation));
+        }
+        return latest;
+    }
+
+    /// Adds the incidents, and an overload that has slowed the run down, to the finding of the check `assumptions`.
+    private Finding noteEnvironment(Finding assumptions) {
+        Finding noted =
+                findSlowdown()
+                        .map(why -> assumptions.withFigure(SLOWDOWN, why))
+                        .orElse(assumptions);
+        if (incidents.isEmpty()) {
+            return noted;
+        }
+        List<String> sentences = incidents.stream().map(Incident::sentence).distinct().toList();
+        noted =
+                noted.withFigure(INCIDENTS, sentences)
+                        .withWarnings(
+                                Stream.concat(
+                                                noted.details().warnings().stream(),
+                                                sentences.stream())
+                                        .toList());
+        Optional<Incident> fatal =
+                incidents.stream().filter(incident -> incident.kind().endsRun()).findFirst();
+        // A record without an end is undecided anyway, and says why.
+        return fatal.isPresent() && history.hasEnded()
+                ? noted.with(new Verdict.Undecided(fatal.get().sentence()))
+                : noted;
+    }
+
+    private Optional<String> findSlowdown() {
+        boolean wasSlow =
+                history.nemesis(LoadEnded.class)
+                        .anyMatch(
+                                load -> load.missed() > 0 || load.reason().equals(LoadEnded.LATE));
+        return Overload.in(history).filter(overload -> wasSlow).map(Overload::sentence);
+    }
+}

@@ -1,0 +1,58 @@
+package dev.ordeal.checker.nodes;
+
+import dev.ordeal.checker.Compared;
+import dev.ordeal.checker.Compared.Unit;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import dev.ordeal.checker.reach.Goal;
+import java.util.Map;
+
+/// Reports repeated requests that were answered differently from the first time. A system that carries out a request once, however
+/// often it is sent, also remembers its answer.
+public final class RepeatedAnswers {
+    public static final String NAME = "repeated answers";
+
+    /// The rule in the record of a run.
+    public static final String RULE = "a repeated command has the answer of the first";
+
+    private static final String EVENT = "repetitions";
+
+    private RepeatedAnswers() {}
+
+    /// The event that says how many answers to repetitions the clients compared with an earlier answer.
+    @Internal
+    public static NemesisEvent compared(long timeNanos, long repetitions) {
+        return new Foreign(timeNanos, EVENT, Map.of("compared", repetitions));
+    }
+
+    public static Finding check(History history) {
+        long repetitions =
+                history.nemesis(Foreign.class)
+                        .filter(event -> event.f().equals(EVENT))
+                        .mapToLong(event ->
+                                event.value().get("compared") instanceof Number count
+                                        ? count.longValue()
+                                        : 0)
+                        .sum();
+        Compared compared = Compared.of(repetitions, Unit.REPETITION);
+        Finding finding =
+                Invariants.check(
+                        history,
+                        NAME,
+                        RULE::equals,
+                        compared.words(Unit.REPETITION)
+                                + " of a request had the answer of the first",
+                        compared);
+        // Earlier releases did not count them.
+        return finding.isNotExercised() && Goal.in(history).isEmpty()
+                ? new Finding(
+                        NAME,
+                        new Verdict.Valid("no repeated request had another answer than the first"),
+                        finding.details().figures())
+                : finding;
+    }
+}

@@ -1,0 +1,161 @@
+package dev.ordeal.checker.sufficiency;
+
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.UndecidedReason;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.events.Overload;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
+import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.checker.reach.Gap;
+import dev.ordeal.checker.reach.Obstacle;
+import dev.ordeal.checker.reach.Reach;
+import dev.ordeal.checker.reach.TestedMistake;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Makes the finding about the run itself: whether it has [tested enough][Sufficiency], with its figures and warnings.
+public final class Assumptions {
+    public static final String NAME = "assumptions";
+
+    // The figures that Judgement reads.
+    public static final String COUNTED = "counted";
+    public static final String MISTAKES = "mistakes";
+    public static final String GAPS = "gaps";
+    public static final String STOPPED_EARLY = "stoppedEarly";
+    public static final String PLANNED_STRIKES = "planned";
+    public static final String TRIED_STRIKES = "strikes";
+    public static final String PLANNED_OPERATIONS = "arrivals";
+    public static final String MISSED_OPERATIONS = "missedArrivals";
+
+    private final RunRecord run;
+    private final History history;
+    private final OperationCounts operations;
+    private final FaultCounts faults;
+    private final Optional<LoadEnded> load;
+
+    private Assumptions(RunRecord run, OperationCounts operations) {
+        this.run = run;
+        this.operations = operations;
+        history = run.history();
+        faults = FaultCounts.of(history);
+        load = history.nemesis(LoadEnded.class).findFirst();
+    }
+
+    public static Finding check(RunRecord run) {
+        Finding finding =
+                Sufficiency.of(run)
+                        .map(rule -> new Assumptions(run, rule.operations()).describe(rule))
+                        .orElseGet(() ->
+                                new Assumptions(run, OperationCounts.of(run)).checkOldRecord());
+        return AgedKeys.addWarningTo(finding, run);
+    }
+
+    private Finding describe(Sufficiency rule) {
+        List<Gap> gaps = rule.gaps();
+        Finding finding = toFinding(gaps, "");
+        if (!rule.mistakes().isEmpty()) {
+            finding =
+                    finding.withFigure(
+                            MISTAKES,
+                            rule.mistakes().stream().map(TestedMistake::toFigure).toList());
+        }
+        Reach reach = rule.reach().orElse(null);
+        if (reach != null && !reach.counted().isEmpty()) {
+            finding = finding.withFigure(COUNTED, reach.counted());
+        }
+        if (!gaps.isEmpty() && gaps.stream().allMatch(Gap.KindNeverSucceeded.class::isInstance)) {
+            finding = finding.because(UndecidedReason.KIND_NEVER_SUCCEEDED);
+        } else if (gaps.size() == 1 && gaps.getFirst() instanceof Gap.Unanswered) {
+            finding = finding.because(UndecidedReason.MOSTLY_SILENT);
+        }
+        return reach == null ? finding : finding.withWarnings(warnOfUnobservedStrikes(reach));
+    }
+
+    private Finding checkOldRecord() {
+        OldThresholds.Result result = new OldThresholds(run, operations).apply();
+        // A run that never reached its load has no goal either, whichever release made it.
+        String remark =
+                load.isPresent()
+                        ? "; this old record was checked by the thresholds of its release"
+                        : "";
+        Finding finding = toFinding(result.gaps(), remark).withWarnings(result.warnings());
+        return result.isOnlySilence() ? finding.because(UndecidedReason.MOSTLY_SILENT) : finding;
+    }
+
+    private Finding toFinding(List<Gap> gaps, String remark) {
+        if (gaps.isEmpty()) {
+            return new Finding(NAME, new Verdict.Valid(describeRun() + remark), figures());
+        }
+        Overload overload = Overload.in(history).orElse(null);
+        List<String> sentences = new ArrayList<>();
+        if (history.size() > 0 && load.filter(LoadEnded::wasInterrupted).isPresent()) {
+            sentences.add(
+                    "the run was interrupted before each kind of operation and fault was tested");
+        }
+        gaps.forEach(gap -> sentences.add(GapSentences.describe(gap, overload)));
+        Finding finding = new Finding(NAME, new Verdict.Undecided(sentences.getFirst()), figures());
+        return sentences.size() == 1 ? finding : finding.withFigure(GAPS, List.copyOf(sentences));
+    }
+
+    private String describeRun() {
+        String tested =
+                "the run tested something: %s succeeded, %s refused"
+                        .formatted(
+                                Plural.plain(operations.succeeded(), "operation"),
+                                operations.refused());
+        if (!run.expectations().faults().isEmpty()) {
+            tested +=
+                    ", %s of %s planned strikes were effective"
+                            .formatted(faults.effective(), faults.planned());
+        }
+        String ended = load.map(LoadEnded::sentence).orElse("");
+        return ended.isEmpty() ? tested : tested + "; " + ended;
+    }
+
+    /// Warns if the clients could not observe most strikes, although some count.
+    private List<String> warnOfUnobservedStrikes(Reach reach) {
+        int strikes = reach.strikes().size();
+        List<Obstacle> unobserved =
+                reach.strikes().stream()
+                        .map(Reach.JudgedStrike::gap)
+                        .filter(gap -> gap != null && gap.cause() == Obstacle.Cause.NOT_OBSERVED)
+                        .toList();
+        boolean isNotable =
+                !run.expectations().faults().isEmpty()
+                        && 2 * unobserved.size() > strikes
+                        && unobserved.size() < strikes;
+        return isNotable
+                ? List.of(
+                        "%s of %s strikes do not count: %s"
+                                .formatted(
+                                        unobserved.size(),
+                                        strikes,
+                                        unobserved.getFirst().sentence()))
+                : List.of();
+    }
+
+    private Map<String, Object> figures() {
+        Map<String, Object> figures = new LinkedHashMap<>();
+        figures.put("operations", history.size());
+        figures.put("completed", operations.succeeded() + operations.refused());
+        figures.put("succeeded", operations.succeeded());
+        figures.put("refused", operations.refused());
+        figures.put(PLANNED_STRIKES, faults.planned());
+        figures.put(TRIED_STRIKES, faults.struck());
+        figures.put("effective", faults.effective());
+        load.ifPresent(ended -> {
+            figures.put(PLANNED_OPERATIONS, ended.arrivals());
+            figures.put(MISSED_OPERATIONS, ended.missed());
+            figures.put(STOPPED_EARLY, ended.isEarly());
+        });
+        if (!history.notes().isEmpty()) {
+            figures.put("notes", history.notes());
+        }
+        return figures;
+    }
+}

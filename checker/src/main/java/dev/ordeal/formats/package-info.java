@@ -1,6 +1,0 @@
-/// Reads the histories of other tools: Jepsen, Porcupine, etcd's tests, TiPocket and load generators. Start reading at
-/// [dev.ordeal.formats.KnownFormats], which lists them.
-@NullMarked
-package dev.ordeal.formats;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The commands that judge existing records and histories: check and verify.
-@NullMarked
-package dev.ordeal.workloads.cli.check;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The command line. No other package prints. Start reading at `Main`, which lists the commands.
-@NullMarked
-package dev.ordeal.workloads.cli;
-
-import org.jspecify.annotations.NullMarked;

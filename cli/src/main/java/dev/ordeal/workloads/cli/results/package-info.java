@@ -1,5 +1,0 @@
-/// The commands for the runs in a results folder: timing, serve, and results list, compare and prune.
-@NullMarked
-package dev.ordeal.workloads.cli.results;
-
-import org.jspecify.annotations.NullMarked;

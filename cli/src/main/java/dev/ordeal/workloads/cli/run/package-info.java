@@ -1,5 +1,0 @@
-/// The commands that carry out runs: run, sim, replay, shrink.
-@NullMarked
-package dev.ordeal.workloads.cli.run;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The parts that commands share: options, lists of valid values, tables and progress lines.
-@NullMarked
-package dev.ordeal.workloads.cli.terminal;
-
-import org.jspecify.annotations.NullMarked;

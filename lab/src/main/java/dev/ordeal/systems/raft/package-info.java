@@ -1,6 +1,0 @@
-/// The adapter of our own Raft service: its nodes as processes and containers, its clients, and its admin port. Start reading at
-/// [dev.ordeal.systems.raft.OrdealRaft].
-@NullMarked
-package dev.ordeal.systems.raft;
-
-import org.jspecify.annotations.NullMarked;

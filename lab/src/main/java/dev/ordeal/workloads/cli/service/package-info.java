@@ -1,5 +1,0 @@
-/// The commands for our own Raft service: node, client and shell.
-@NullMarked
-package dev.ordeal.workloads.cli.service;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// Many simulated runs of our own service, one for each seed, and how much work is usual in them. Start reading at
-/// [dev.ordeal.workloads.swarm.SeedRange].
-@NullMarked
-package dev.ordeal.workloads.swarm;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,124 @@
+package dev.ordeal.applicationchecks.serial;
+
+import dev.ordeal.applicationchecks.serial.VersionBatch.Stage;
+import dev.ordeal.applicationchecks.serial.VersionHistory.Slot;
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Outcome;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// Finds the requests that work on both versions, but keep failing in a mixed state. A few failures after a restart are downtime, so
+/// batches are repeated until they work, and only the last ones count.
+final class MixedRequests {
+    private static final int MIN_BATCHES = 3;
+    private static final int MAX_BATCHES = 24;
+    private static final int LAST_BATCHES = 9;
+
+    /// Behind a load balancer, only some of the last batches reach the instance that fails.
+    private static final int MIN_FAILURES = 3;
+
+    private final VersionHistory run;
+    private final VersionFindings findings;
+
+    MixedRequests(VersionHistory run, VersionFindings findings) {
+        this.run = run;
+        this.findings = findings;
+    }
+
+    /// For the mixed state in which the history ends.
+    boolean needsAnotherBatch() {
+        List<VersionBatch> state = states().getLast();
+        Set<Slot> working = run.workingOn(Stage.OLD);
+        long clean =
+                state.reversed().stream()
+                        .takeWhile(batch -> failures(batch, working).isEmpty())
+                        .count();
+        return state.size() < MAX_BATCHES
+                && clean < (clean == state.size() ? MIN_BATCHES : LAST_BATCHES - MIN_FAILURES + 1);
+    }
+
+    /// Returns the names of the requests that work on both versions.
+    Set<String> judge() {
+        Set<Slot> working = run.workingOn(Stage.OLD);
+        working.retainAll(run.workingOn(Stage.NEW));
+        states().forEach(state -> judge(state, working));
+        Set<String> names =
+                working.stream().map(Slot::request).collect(Collectors.toCollection(TreeSet::new));
+        for (VersionBatch batch : run.of(Stage.WARM_UP, Stage.OLD, Stage.NEW)) {
+            run.operationsOf(batch).stream()
+                    .filter(request ->
+                            request.outcome() != Outcome.OK && !names.contains(request.f()))
+                    .forEach(request ->
+                            findings.gaps.add(
+                                    "%s, which fails on a fresh key of the %s version (%s)"
+                                            .formatted(
+                                                    request.f(),
+                                                    batch.stage() == Stage.NEW ? "new" : "old",
+                                                    run.answerTo(request))));
+        }
+        return names;
+    }
+
+    private void judge(List<VersionBatch> state, Set<Slot> working) {
+        List<VersionBatch> last =
+                state.subList(Math.max(0, state.size() - LAST_BATCHES), state.size());
+        Map<String, List<Operation>> byRequest = new LinkedHashMap<>();
+        last.forEach(batch ->
+                failures(batch, working)
+                        .forEach((request, failure) ->
+                                byRequest
+                                        .computeIfAbsent(request, first -> new ArrayList<>())
+                                        .add(failure)));
+        byRequest.forEach((request, failed) -> {
+            if (failed.size() >= MIN_FAILURES) {
+                findings.addViolation(
+                        VersionFindings.evidence(
+                                "request fails between versions",
+                                request,
+                                "%s works on both versions, but fails %s: %s, in %s of the last %s attempts"
+                                        .formatted(
+                                                request,
+                                                state.getFirst().state(),
+                                                run.answerTo(failed.getLast()),
+                                                failed.size(),
+                                                last.size()),
+                                failed.subList(0, MIN_FAILURES)));
+            }
+        });
+    }
+
+    /// The batches of each mixed state.
+    List<List<VersionBatch>> states() {
+        List<List<VersionBatch>> states = new ArrayList<>();
+        for (VersionBatch batch : run.of(Stage.MIXED)) {
+            if (states.isEmpty() || !states.getLast().getFirst().state().equals(batch.state())) {
+                states.add(new ArrayList<>());
+            }
+            states.getLast().add(batch);
+        }
+        return states;
+    }
+
+    /// The first of each request. A rate limit is no failure, and the data of an earlier batch may have expired.
+    private Map<String, Operation> failures(VersionBatch batch, Set<Slot> working) {
+        Map<String, Operation> failures = new LinkedHashMap<>();
+        for (Operation request : run.operationsOf(batch)) {
+            int status = run.statusOf(request);
+            boolean isExcused =
+                    status == 429
+                            || ((status == 404 || status == 410)
+                                    && !batch.keys().contains(VersionHistory.keyOf(request)));
+            if (request.outcome() != Outcome.OK
+                    && !isExcused
+                    && working.contains(run.slotOf(request))) {
+                failures.putIfAbsent(request.f(), request);
+            }
+        }
+        return failures;
+    }
+}

@@ -1,0 +1,160 @@
+package dev.ordeal.cli.night;
+
+import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.results.night.Night;
+import dev.ordeal.results.night.Progress;
+import dev.ordeal.results.night.Sightings;
+import dev.ordeal.workloads.campaign.Shard;
+import dev.ordeal.workloads.execute.Cancellation;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+
+/// Gives each campaign of a night its [Turn]. The runs of each have a fixed order, of fresh seeds and of the plans and seeds that failed in
+/// earlier nights. So the number of finished runs in the [Ledger] says where an interrupted night goes on. Use an instance once.
+final class NightRun {
+    /// How long a stopped night waits for its current run. CI systems kill a job about ten seconds after SIGTERM.
+    private static final Duration STOPPING = Duration.ofSeconds(5);
+
+    private final Cancellation stop = new Cancellation();
+    private final Suite suite;
+    private final PrintWriter out;
+    private final String night;
+    private final Shard shard;
+    private final Violations violations;
+    private final Ledger ledger;
+    private final Path results;
+    private final NightTriage triage;
+    private final BoardSearch boards;
+
+    /// @param publisher shows the unfinished night
+    NightRun(
+            Suite suite,
+            Path results,
+            PrintWriter out,
+            Progress begun,
+            Shard shard,
+            Consumer<Progress> publisher) {
+        this.suite = suite;
+        this.out = out;
+        this.shard = shard;
+        this.night = begun.night().night();
+        this.violations = new Violations(begun, suite.known().keySet(), results, out);
+        this.ledger = new Ledger(begun, violations, results, stop, publisher);
+        this.results = results;
+        this.triage = new NightTriage(violations, results, out);
+        this.boards = new BoardSearch(violations, results, out);
+    }
+
+    /// Makes [#run] return within seconds. Any thread may call it.
+    void stop() {
+        stop.cancel();
+    }
+
+    /// Runs the campaigns on another thread, because some of their steps cannot be cancelled.
+    Progress run() throws IOException, InterruptedException {
+        FutureTask<Progress> campaigns = new FutureTask<>(this::runCampaigns);
+        Cancellation givingUp = new Cancellation();
+        givingUp.onCancel(() -> campaigns.cancel(false));
+        stop.onCancel(() -> givingUp.cancelAfter(STOPPING));
+        Thread.ofPlatform().name("night").start(campaigns);
+        try {
+            return campaigns.get();
+        } catch (CancellationException abandoned) {
+            return ledger.close();
+        } catch (ExecutionException e) {
+            if (stop.isCancelled()) {
+                return ledger.close();
+            }
+            switch (e.getCause()) {
+                case IOException failure -> throw failure;
+                case RuntimeException failure -> throw failure;
+                case Error failure -> throw failure;
+                case null, default -> throw new IllegalStateException(e);
+            }
+        } finally {
+            stop();
+        }
+    }
+
+    private Progress runCampaigns() throws IOException, InterruptedException {
+        try (NightEnvironment environment = new NightEnvironment(ledger, out)) {
+            return runCampaigns(environment.prepareImages(suite, stop), environment);
+        }
+    }
+
+    /// @param rest the suite with the budget that is left for its campaigns
+    private Progress runCampaigns(Suite rest, NightEnvironment environment)
+            throws IOException, InterruptedException {
+        for (Campaign campaign : suite.campaigns()) {
+            if (!ledger.hasEnded(campaign)) {
+                Night.Campaign counts =
+                        carryOut(
+                                campaign,
+                                Share.of(campaign, rest, ledger.secondsOfEnded()),
+                                environment);
+                ledger.end(counts);
+                if (stop.isCancelled()) {
+                    return ledger.close();
+                }
+                print(counts);
+            }
+        }
+        violations.known().notes().forEach(note -> ledger.warn(Printable.line(note)));
+        return ledger.progress();
+    }
+
+    private Night.Campaign carryOut(Campaign campaign, Share share, NightEnvironment environment)
+            throws IOException, InterruptedException {
+        // A campaign of simulations repeats the smallest plan of a bug, and its seed only once that
+        // plan is lost.
+        List<Sightings> withSeeds =
+                violations.repetitions().due(campaign).stream()
+                        .filter(bug ->
+                                campaign.kind() == Campaign.Kind.RUN
+                                        || violations.earlierPlanOf(bug).isEmpty())
+                        .toList();
+        List<String> lastSkipped = new Nights(results).lastSkipped(suite.name(), campaign.name());
+        SeedOrder seeds = SeedOrder.of(withSeeds, Nights.firstSeed(night, shard), lastSkipped);
+        Turn turn = new Turn(campaign, ledger, seeds, share, stop);
+        ledger.begin(turn.counts());
+        List<String> ofEarlierTurns = violations.records();
+        switch (campaign.kind()) {
+            case SIM -> new SimulatedRuns(violations, triage).search(turn);
+            case PLANS ->
+                    new StoredPlans(violations, triage, environment, results, out)
+                            .search(turn, lastSkipped);
+            case RUN ->
+                    new RecordedRuns(turn, triage, violations, environment, results, out).search();
+            case EXPLORE ->
+                    new ExploredRuns(violations, triage, results, night, shard, out).search(turn);
+            case SCOREBOARD, BOARD -> boards.search(turn);
+        }
+        violations.records().stream()
+                .filter(name -> !ofEarlierTurns.contains(name))
+                .forEach(turn.tested()::addFinding);
+        return turn.counts();
+    }
+
+    private void print(Night.Campaign counts) {
+        int skipped = counts.tested().skipped().size();
+        out.printf(
+                Locale.ROOT,
+                "%s: %s, %,d violated, %,d undecided, %,d failed, %s%.0f s%n",
+                counts.name(),
+                Plural.of(counts.runs(), "run"),
+                counts.violated(),
+                counts.undecided(),
+                counts.failed(),
+                skipped == 0 ? "" : skipped + " skipped, ",
+                counts.seconds());
+    }
+}

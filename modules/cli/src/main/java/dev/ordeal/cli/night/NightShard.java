@@ -1,0 +1,138 @@
+package dev.ordeal.cli.night;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.cli.run.SearchMerge;
+import dev.ordeal.results.night.Night;
+import dev.ordeal.results.night.Sightings;
+import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.search.guided.SearchShard;
+import dev.ordeal.workloads.campaign.Shard;
+import dev.ordeal.workloads.campaign.ShardedCampaign;
+import dev.ordeal.workloads.session.ExitCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// What one shard of a nightly run stores for `merge`. Each shard is a night of its own, with its own seeds and its own memory.
+///
+/// @param searches the [SearchShard] of each search, by its title
+record NightShard(Night night, SortedMap<String, JsonNode> searches) {
+    private static final String SEARCHES = "searches";
+
+    /// Keeps the result of a search in the directory of its night, where it outlasts an interruption.
+    static void keepSearch(Path nightDirectory, String title, SearchShard search) {
+        StoredJson.write(nightDirectory.resolve(SEARCHES).resolve(title), search.toJson());
+    }
+
+    static NightShard of(Night night, Path nightDirectory) throws IOException {
+        SortedMap<String, JsonNode> searches = new TreeMap<>();
+        Path directory = nightDirectory.resolve(SEARCHES);
+        for (Path file : Files.isDirectory(directory) ? Folders.list(directory) : List.<Path>of()) {
+            searches.put(
+                    file.getFileName().toString(),
+                    StoredJson.read(file, JsonNode.class, "is damaged"));
+        }
+        return new NightShard(night, searches);
+    }
+
+    /// Prints each search with the coverage of all shards, and one list of violations.
+    static ExitCode merge(ShardedCampaign campaign, Path results, PrintWriter out) {
+        List<NightShard> shards =
+                campaign.shards().stream().map(file -> file.results(NightShard.class)).toList();
+        for (String title :
+                shards.stream()
+                        .flatMap(shard -> shard.searches.keySet().stream())
+                        .distinct()
+                        .toList()) {
+            out.println("search " + Printable.line(title));
+            SearchMerge.print(
+                    campaign,
+                    title,
+                    file -> Optional.ofNullable(file.results().path(SEARCHES).get(title)),
+                    results,
+                    out);
+        }
+        out.println();
+        printViolations(shards, out);
+        List<ExitCode> codes = new ArrayList<>();
+        for (int index = 0; index < shards.size(); index++) {
+            Night night = shards.get(index).night;
+            Shard shard = campaign.shards().get(index).shard();
+            night.warnings()
+                    .forEach(warning ->
+                            out.printf(
+                                    "warning in shard %s: %s%n", shard, Printable.line(warning)));
+            out.printf("shard %s: %s%n", shard, Printable.line(night.sentence()));
+            codes.add(
+                    Stream.of(ExitCode.values())
+                            .filter(code -> code.number() == night.exitCode())
+                            .findFirst()
+                            .orElse(ExitCode.FAILED));
+        }
+        ExitCode worst = ExitCode.worst(codes);
+        if (campaign.missing().isEmpty()) {
+            out.printf(
+                    "%s: %s of %s shards%n",
+                    worst, Collections.frequency(codes, worst), codes.size());
+        }
+        return worst;
+    }
+
+    /// A violation is new if it is new to any shard, and gone only if no shard has seen it.
+    private static void printViolations(List<NightShard> shards, PrintWriter out) {
+        Map<String, Night.Seen> byId = new LinkedHashMap<>();
+        shards.stream()
+                .flatMap(shard -> shard.night.signatures().stream())
+                .sorted(Comparator.comparing(Night.Seen::state))
+                .forEach(seen ->
+                        byId.merge(
+                                seen.id(),
+                                seen,
+                                (first, later) ->
+                                        new Night.Seen(
+                                                first.id(),
+                                                first.title(),
+                                                first.state(),
+                                                first.runs() + later.runs(),
+                                                first.issue(),
+                                                first.group(),
+                                                first.details())));
+        Night.groupsOf(byId.values()).forEach(group -> print(group, out));
+    }
+
+    /// Prints a group of violations in the list at the end of a night.
+    static void print(List<Night.Seen> group, PrintWriter out) {
+        out.println(Printable.line(line(group.getFirst())));
+        group.stream()
+                .skip(1)
+                .forEach(seen -> out.println("  related: " + Printable.line(line(seen))));
+    }
+
+    private static String line(Night.Seen seen) {
+        Sightings.Sight goneOn = seen.details() == null ? null : seen.details().goneOn();
+        return String.format(
+                Locale.ROOT,
+                "%-5s %s  %s (%s tonight%s)%s",
+                seen.state(),
+                seen.id(),
+                seen.title(),
+                Plural.of(seen.runs(), "run"),
+                goneOn == null ? "" : "; it was gone on " + goneOn.night(),
+                seen.issue().isEmpty() ? "" : ", " + seen.issue());
+    }
+}

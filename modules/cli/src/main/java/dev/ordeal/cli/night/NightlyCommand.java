@@ -1,0 +1,243 @@
+package dev.ordeal.cli.night;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import dev.ordeal.checker.io.TextFiles;
+import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.cli.check.Rejudging;
+import dev.ordeal.cli.run.MergedShards;
+import dev.ordeal.cli.terminal.Interrupt;
+import dev.ordeal.cli.terminal.OrdealCommand;
+import dev.ordeal.cli.terminal.PluginsOption;
+import dev.ordeal.cli.terminal.ResultsOption;
+import dev.ordeal.cli.terminal.ShardOption;
+import dev.ordeal.cli.terminal.WrongArgument;
+import dev.ordeal.descriptions.fetch.Commands;
+import dev.ordeal.nemesis.system.DescriptionFiles;
+import dev.ordeal.results.night.Night;
+import dev.ordeal.results.night.Progress;
+import dev.ordeal.results.site.ResultsSite;
+import dev.ordeal.search.guided.Journal;
+import dev.ordeal.workloads.campaign.ShardedCampaign;
+import dev.ordeal.workloads.session.ExitCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+@Command(
+        name = "nightly",
+        description = {
+            "Runs a suite of tests, and reports which violations are new since earlier nights.",
+            "To resume an interrupted run, repeat the command. docs/nightly.md explains suite files."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:no violation, or only known ones",
+            "1:a new violation (with fail_on: unlisted, any that is not listed), or a stored run whose verdict changed",
+            "2:no new violation, but too little was tested",
+            "254:bad arguments, or an invalid suite",
+            "255:the environment of a campaign is broken, or the tool itself failed"
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ordeal nightly suite.yaml --budget 10m",
+            "  ordeal nightly --rejudge"
+        })
+public final class NightlyCommand extends OrdealCommand implements MergedShards {
+
+    @Parameters(
+            paramLabel = "SUITE",
+            arity = "0..1",
+            description = "The YAML file that lists the campaigns.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--rejudge",
+            description =
+                    "First check the stored runs again, and report those whose verdict has changed. SUITE is then optional.")
+    private boolean rejudge;
+
+    @Option(
+            names = "--budget",
+            paramLabel = "DURATION",
+            description = "The total time for all campaigns. Default: the suite's budget.")
+    private @Nullable Duration budget;
+
+    @Option(
+            names = "--revision",
+            paramLabel = "NAME",
+            description =
+                    "The revision of the tested system. Default: the Git commit of the current directory.")
+    private @Nullable String revision;
+
+    @Option(
+            names = "--date",
+            paramLabel = "DATE",
+            converter = Dates.class,
+            description =
+                    "The date of the nightly run, which determines the fresh seeds. Default: today.")
+    private @Nullable LocalDate date;
+
+    static final class Dates implements ITypeConverter<LocalDate> {
+        @Override
+        public LocalDate convert(String text) {
+            try {
+                // Seeds and folders begin with a year of four digits.
+                if (text.length() == "2027-03-31".length()) {
+                    return LocalDate.parse(text);
+                }
+            } catch (DateTimeParseException e) {
+                // The message below covers it.
+            }
+            throw new TypeConversionException("'" + text + "' is not a date like 2027-03-31");
+        }
+    }
+
+    @Mixin private ShardOption shard;
+    @Mixin private ResultsOption results;
+    @Mixin PluginsOption plugins;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (file == null) {
+            if (!rejudge) {
+                throw new WrongArgument(
+                        "name a suite, such as suites/nightly.yaml; docs/nightly.md explains the file");
+            }
+            return judgeAgain().exitCode().number();
+        }
+        Suite suite = suite(file);
+        Path folder = results.folder();
+        Path nights = Files.createDirectories(folder.resolve("nights"));
+        try (FileChannel channel = FileChannel.open(nights.resolve("lock"), CREATE, WRITE);
+                FileLock lock = channel.tryLock()) {
+            WrongArgument.when(
+                    lock == null, "another nightly run is using the results directory %s", folder);
+            Rejudging judged = rejudge ? judgeAgain() : Rejudging.NOTHING;
+            if (judged.left() > 0) {
+                return judged.exitCode().number();
+            }
+            String text = TextFiles.decode(DescriptionFiles.read(file));
+            NightReport report = carryOut(suite, text, judged);
+            Night night = report.night();
+            writeShard(night, text);
+            report.print(out());
+            if (night.hasEnded()) {
+                ResultsSite site = new ResultsSite(folder);
+                site.delete(site.beyond(suite.keep()));
+                if (suite.keep().perBug() > 0) {
+                    deleteJournalsOf(night);
+                }
+            }
+            return judged.differences().isEmpty() ? night.exitCode() : judged.exitCode().number();
+        }
+    }
+
+    /// They grow with each try, and the next night goes on from the corpus.
+    private void deleteJournalsOf(Night night) throws IOException {
+        for (Night.Campaign campaign : night.campaigns()) {
+            for (String search : campaign.tested().searches()) {
+                Journal.deleteTries(results.folder().resolve("searches").resolve(search));
+            }
+        }
+    }
+
+    /// The name of the file has no date, so that it replaces that of the night before.
+    private void writeShard(Night night, String suiteText) throws IOException {
+        if (shard.isGiven()) {
+            shard.write(
+                    "nightly",
+                    Map.of(
+                            "suite",
+                            suiteText.hashCode(),
+                            "revision",
+                            night.revision(),
+                            "date",
+                            Nights.date(night.night()).toString()),
+                    NightShard.of(night, Night.folder(results.folder(), night.night())),
+                    results.folder(),
+                    "nightly-" + night.suite().replaceAll("[^\\w.-]", "_"),
+                    out());
+        }
+    }
+
+    @Override
+    public ExitCode merge(ShardedCampaign campaign, Path records, PrintWriter out) {
+        return NightShard.merge(campaign, records, out);
+    }
+
+    private Rejudging judgeAgain() {
+        Rejudging judged = Rejudging.of(results.folder(), err());
+        judged.print(out(), results.folder());
+        return judged;
+    }
+
+    private Suite suite(Path path) throws IOException {
+        WrongArgument.when(!Files.isReadable(path), "there is no suite %s", path);
+        Suite suite = WrongArgument.ifRefused(() -> Suite.read(path));
+        for (Campaign campaign : suite.campaigns()) {
+            campaign.requireValid(commandLine().getParent(), results.folder());
+        }
+        return shard.of(budget == null ? suite : suite.within(budget), Suite::partOf);
+    }
+
+    private NightReport carryOut(Suite suite, String text, Rejudging judged)
+            throws IOException, InterruptedException {
+        Nights nights = new Nights(results.folder());
+        LocalDate day = date == null ? LocalDate.now(ZoneId.systemDefault()) : date;
+        String tested = revision == null ? commit() : revision;
+        Progress begun =
+                nights.begin(
+                        suite.name(),
+                        text + suite.budget() + shard.of("", (none, part) -> " " + part),
+                        tested,
+                        day);
+        String name = begun.night().night();
+        long done = begun.done().values().stream().mapToLong(Long::longValue).sum();
+        String goesOn = " was interrupted, and resumes after " + Plural.of(done, "run");
+        List<String> notes = judged.differences().stream().map(Object::toString).toList();
+        NightRun run =
+                new NightRun(
+                        suite,
+                        results.folder(),
+                        out(),
+                        begun,
+                        shard.orWhole(),
+                        progress -> nights.publishUnfinished(progress, suite, notes));
+        try (Interrupt interrupt =
+                Interrupt.stopping(" the night; the same command resumes it", run::stop, err())) {
+            out().println("night " + name + (begun.done().isEmpty() ? "" : goesOn));
+            Progress progress = run.run();
+            return interrupt.happened()
+                    ? nights.publishUnfinished(progress, suite, notes)
+                    : nights.end(progress, suite, notes);
+        }
+    }
+
+    private static String commit() {
+        List<String> command = List.of("git", "rev-parse", "--short=12", "HEAD");
+        try {
+            return Commands.run(command, Path.of("."));
+        } catch (IOException e) {
+            return "";
+        }
+    }
+}

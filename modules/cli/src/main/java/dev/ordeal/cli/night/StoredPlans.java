@@ -1,0 +1,93 @@
+package dev.ordeal.cli.night;
+
+import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.night.Signature;
+import dev.ordeal.search.regression.Regression;
+import dev.ordeal.search.regression.RegressionFile;
+import dev.ordeal.search.regression.Retest;
+import dev.ordeal.search.triage.Violation;
+import dev.ordeal.workloads.execute.DockerEngine;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.session.Program;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/// Runs campaigns of `plans`: a [Retest] of each file, on its own cluster. The files share the time, but each
+/// gets enough tries for a verdict. Those that do not fit before the deadline are skipped.
+record StoredPlans(
+        Violations violations,
+        NightTriage triage,
+        NightEnvironment environment,
+        Path results,
+        PrintWriter out) {
+    /// @param lastSkipped the files that the last night skipped; this one begins there
+    void search(Turn turn, List<String> lastSkipped) throws InterruptedException {
+        List<Path> files = new ArrayList<>(turn.campaign().plans());
+        if (!lastSkipped.isEmpty()) {
+            Collections.rotate(files, -Math.max(0, files.indexOf(Path.of(lastSkipped.getFirst()))));
+        }
+        turn.campaign()
+                .subjects()
+                .forEach(
+                        path -> turn.tested().addCommand(Program.command("retest", Path.of(path))));
+        while (turn.hasRunsLeft() && turn.finishedRuns() < files.size()) {
+            Path file = files.get((int) turn.finishedRuns());
+            double seconds =
+                    Math.clamp(
+                            turn.secondsLeft() / (files.size() - turn.finishedRuns()),
+                            0,
+                            60.0 * Retest.DEFAULT_MINUTES);
+            if (turn.deadline().isCancelled()
+                    || !retest(turn, file, Duration.ofMillis((long) (seconds * 1e3)))) {
+                turn.tested().addSkipped(file.toString());
+            }
+            turn.finishRun();
+        }
+    }
+
+    /// Returns false if the deadline came before a verdict.
+    private boolean retest(Turn turn, Path file, Duration budget) throws InterruptedException {
+        Regression stored = RegressionFile.read(file);
+        Regression planted = stored.with(stored.plan().planting(turn.campaign().bug()));
+        Retest retest =
+                new Retest(results, turn.deadline(), budget).withSeed(turn.seeds().firstFresh());
+        RunSpec spec = stored.plan().spec();
+        Retest.Result result = retest.run(planted);
+        if (result.answer() != Retest.Answer.COULD_NOT_TELL) {
+            environment.noteVerdict(spec);
+        } else if (DockerEngine.isAway(spec)
+                && environment.awaitEngine(spec, () -> turn.hasTimeFor(spec.time()))) {
+            turn.warn("%s was repeated after an incident", file);
+            result = retest.run(planted);
+        }
+        if (result.answer() == Retest.Answer.COULD_NOT_TELL && turn.deadline().isCancelled()) {
+            return false;
+        }
+        String sentence = Printable.line(file + ": " + result.sentence());
+        turn.count(result.exitCode());
+        out.println(sentence);
+        if (result.answer() == Retest.Answer.COULD_NOT_TELL) {
+            turn.doubt(sentence);
+        }
+        result.finding()
+                .ifPresent(found -> {
+                    Violation violation = found.violation();
+                    Signature signature = violations.recognize(violation).orElse(found.signature());
+                    violations.add(
+                            turn.campaign(),
+                            signature,
+                            violation.sentence(),
+                            Program.command("retest", file),
+                            List.of());
+                    violations.addRun(signature, violation, Program.command("retest", file), null);
+                    turn.saveBugs();
+                    triage.keepIfSmaller(turn, signature, found);
+                    triage.keepWorstSymptom(turn, signature, violation, found.judged());
+                });
+        return true;
+    }
+}

@@ -1,0 +1,12 @@
+package dev.ordeal.cli.results;
+
+import picocli.CommandLine.Command;
+
+@Command(
+        name = "results",
+        description = "Lists, compares and deletes the runs in a results directory.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {ListCommand.class, CompareCommand.class, PruneCommand.class},
+        footer = {"", "results/index.html shows the same runs in a browser."})
+public final class ResultsCommand {}

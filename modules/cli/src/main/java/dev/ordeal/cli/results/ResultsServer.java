@@ -1,0 +1,89 @@
+package dev.ordeal.cli.results;
+
+import com.sun.net.httpserver.Filter;
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpHandlers;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.Request;
+import com.sun.net.httpserver.SimpleFileServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/// Serves a folder to programs on this machine. The file server of the JDK follows no links, and shows no hidden files.
+final class ResultsServer {
+    /// A page of another site may let its own name point to this machine, and then read from it. Its requests have that name.
+    private static final Pattern LOCAL =
+            Pattern.compile("(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?");
+
+    /// Browsers would download these files instead of showing them. No part of the path is empty or begins with a dot.
+    private static final Pattern TEXT =
+            Pattern.compile("(/[^./\\\\\\x00][^/\\\\\\x00]*)+\\.(log|jsonl|md|txt|times|ya?ml)");
+
+    /// @param port 0 for any free one
+    static HttpServer start(Path folder, int port) throws IOException {
+        HttpHandler anyFile = SimpleFileServer.createFileHandler(folder);
+        Path root = folder.toRealPath();
+        HttpHandler files =
+                exchange -> {
+                    Optional<Path> text = textFile(root, exchange.getRequestURI().getPath());
+                    if (text.isPresent()) {
+                        sendText(text.get(), exchange);
+                    } else {
+                        anyFile.handle(exchange);
+                    }
+                };
+        HttpHandler others = HttpHandlers.of(405, Headers.of("Allow", "GET"), "");
+        Predicate<Request> reads = it -> it.getRequestMethod().equals("GET");
+        HttpHandler here = HttpHandlers.handleOrElse(reads, files, others);
+        HttpHandler elsewhere = HttpHandlers.of(403, Headers.of(), "");
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        HttpServer server = HttpServer.create(address, 0);
+        Consumer<HttpExchange> typed =
+                it -> it.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
+        server.createContext(
+                        "/", HttpHandlers.handleOrElse(ResultsServer::isLocal, here, elsewhere))
+                .getFilters()
+                .add(Filter.beforeHandler("forbids to guess types", typed));
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        server.start();
+        return server;
+    }
+
+    /// Empty for other kinds of files, and if the path has a symbolic link.
+    private static Optional<Path> textFile(Path root, String path) throws IOException {
+        if (!TEXT.matcher(path).matches()) {
+            return Optional.empty();
+        }
+        Path file = root.resolve(path.substring(1));
+        boolean isServed =
+                Files.isRegularFile(file)
+                        && Files.isReadable(file)
+                        && file.startsWith(root)
+                        && file.toRealPath().equals(file);
+        return isServed ? Optional.of(file) : Optional.empty();
+    }
+
+    private static void sendText(Path file, HttpExchange exchange) throws IOException {
+        try (exchange) {
+            exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+            // Without a length, because a log may still grow.
+            exchange.sendResponseHeaders(200, 0);
+            Files.copy(file, exchange.getResponseBody());
+        }
+    }
+
+    private static boolean isLocal(Request request) {
+        String host = request.getRequestHeaders().getFirst("Host");
+        return host != null && LOCAL.matcher(host).matches();
+    }
+}

@@ -1,0 +1,5 @@
+/// The commands for the runs in a results folder: timing, serve, and results list, compare and prune.
+@NullMarked
+package dev.ordeal.cli.results;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,120 @@
+package dev.ordeal.cli.run;
+
+import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.cli.terminal.ProgressLine;
+import dev.ordeal.results.record.Inevitability;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.Secrets;
+import dev.ordeal.search.guided.Exploration;
+import dev.ordeal.search.triage.Confirmed;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.Program;
+import java.io.PrintWriter;
+import java.util.Locale;
+
+/// Shows a search on the terminal while it runs.
+final class SearchPrinter implements Exploration.Listener, AutoCloseable {
+    private static final int MOST_EVENTS = 12;
+
+    private final RecordOptions record;
+    private final boolean keepGoing;
+
+    private final PrintWriter messages;
+    private final ProgressLine line;
+    private boolean hasFound;
+
+    SearchPrinter(RecordOptions record, boolean keepGoing) {
+
+        this.record = record;
+        this.keepGoing = keepGoing;
+
+        messages = record.messages();
+        line = new ProgressLine(messages);
+    }
+
+    @Override
+    public void tried(Exploration.Progress progress) {
+        if (line.isDue()) {
+            line.print(
+                    !progress.stage().isEmpty()
+                            ? "%s, %s"
+                                    .formatted(
+                                            progress.tries() == 1
+                                                    ? "1 try"
+                                                    : progress.tries() + " tries",
+                                            progress.stage())
+                            : "%s %s, %s, %s behaviours, the last new one %s s ago"
+                                    .formatted(
+                                            progress.tries(),
+                                            progress.tries() == 1 ? "try" : "tries",
+                                            SearchText.virtualTime(
+                                                    progress.virtualTime().toNanos()),
+                                            progress.behaviours(),
+                                            progress.sinceNew().toSeconds()));
+        }
+    }
+
+    @Override
+    public void progress(int runs, Scenario smallest) {
+        line.printIfDue("shrinking: " + Plural.plain(runs, "run"));
+    }
+
+    @Override
+    public void confirming(String progress) {
+        line.printIfDue("repeating it in a new process, " + progress);
+    }
+
+    @Override
+    public void note(String sentence) {
+        line.close();
+        messages.println(Secrets.KNOWN.masked(Printable.line(sentence)));
+    }
+
+    @Override
+    public void found(Confirmed finding) {
+        RunDirectory run = finding.directory();
+        line.close();
+        // One run may confirm several bugs. The summary names the records of the milder ones.
+        if (keepGoing || !hasFound) {
+            record.printViolation(finding.judged(), run);
+        }
+        hasFound = true;
+        if (record.verbose()) {
+            messages.println("to shrink it further: " + Program.command("shrink", run.plan()));
+            Inevitability.read(run).ifPresent(this::print);
+        }
+        messages.println(
+                "bug "
+                        + finding.signature().id()
+                        + ": "
+                        + Printable.line(
+                                Secrets.KNOWN.masked(
+                                        finding.signature()
+                                                .titleFor(finding.violation().sentence()))));
+    }
+
+    @Override
+    public boolean stopsAtNewBug() {
+        return !keepGoing;
+    }
+
+    private void print(Inevitability moment) {
+        messages.println(moment.sentence());
+        moment.events().stream()
+                .filter(event -> event.text().matches("(fault|log) .*"))
+                .limit(MOST_EVENTS)
+                .forEach(event ->
+                        messages.printf(
+                                Locale.ROOT,
+                                "  %.4f s  %s  %s%n",
+                                event.atNanos() / 1e9,
+                                event.node(),
+                                Printable.line(event.text())));
+    }
+
+    @Override
+    public void close() {
+        line.close();
+    }
+}

@@ -1,0 +1,39 @@
+package dev.ordeal.cli.terminal;
+
+import dev.ordeal.nemesis.virtual.LinuxCluster;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The words for kinds of clusters.
+public final class Clusters extends Choices {
+    /// The kind of cluster that can inject the most.
+    public static final String AUTO = "auto";
+
+    /// All nodes in one JVM, also where they could be processes.
+    public static final String ONE_JVM = "one-jvm";
+
+    Clusters() {
+        super(() ->
+                Stream.concat(Stream.of(AUTO, ClusterKind.SIMULATION), names(ClusterKind.values()))
+                        .toList());
+    }
+
+    private static Stream<String> names(ClusterKind... kinds) {
+        return Stream.of(kinds).filter(kind -> kind != ClusterKind.JVMS).map(ClusterKind::word);
+    }
+
+    /// The kind that a word means on this machine. For `jvm`, nodes are real processes where they can be: one JVM only imitates them.
+    public static ClusterKind kind(String typed, ClusterKind... possible) {
+        // The stored names, jvm and jvms, work too, but are not offered.
+        if (ClusterKind.named(typed).filter(List.of(possible)::contains).isEmpty()) {
+            new Choices(() -> names(possible).toList()).require("cluster", typed);
+        }
+        if (typed.equals(ONE_JVM)) {
+            return ClusterKind.JVM;
+        }
+        ClusterKind kind = ClusterKind.named(typed).orElseThrow();
+        boolean asProcesses = kind == ClusterKind.JVM && LinuxCluster.whyNot().isEmpty();
+        return asProcesses ? ClusterKind.JVMS : kind;
+    }
+}

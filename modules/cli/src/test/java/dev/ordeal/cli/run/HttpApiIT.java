@@ -1,0 +1,122 @@
+package dev.ordeal.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.site.SearchPage;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// An upload that is redirected to a job, and a list in pages behind a rate limit, in virtual time.
+final class HttpApiIT {
+    private static final String WHERE =
+            " --cluster virtual --system DIR/ordeal.yaml --results DIR/results";
+    private static final String RUN =
+            "run operations --time 2s --rate 10 --keys 1 --seed 1 --faults none" + WHERE;
+    private static final String PAGES = ", pages: {next: /next}";
+
+    @TempDir private Path directory;
+
+    /// @param keys further ones of the check `kept`
+    /// @param check a further line under `checks`
+    private DescribedService service(String bug, String keys, String check) throws IOException {
+        DescribedService service = new DescribedService(directory);
+        service.write(
+                "uploads.py",
+                """
+                name: uploads
+                services:
+                  app: {start: [python3, -S, uploads.py, %s], ready: "http://{ip}:8000/health"}
+                http: {to: "app:8000"}
+                operations:
+                  upload:
+                    steps:
+                      - http: POST /files
+                        multipart: {file: {data: "text {value}", filename: "{value}.txt"}}
+                        redirects: 1
+                        keep: {job: /job}
+                      - {http: "GET {job}", until: {/state: done}, retry_interval: 200ms}
+                checks:
+                  kept: {each: upload, http: GET /files, result: /files, where: {/name: "{value}.txt"}, wait: false%s}
+                  %s
+                """
+                        .formatted(bug, keys, check));
+        return service;
+    }
+
+    @Test
+    void aCorrectServerIsValidAndItsRunRepeats() throws IOException {
+        DescribedService service = service("none", PAGES, "");
+
+        assertThat(service.ordeal(0, RUN))
+                .containsPattern("upload +without any fault +\\d+ × 200\n")
+                .doesNotContain("Warning");
+        assertThat(directory.resolve("results/latest/history.jsonl"))
+                .content()
+                .contains("\"retryAfter\":61");
+        assertThat(service.ordeal(0, "replay DIR/results/latest/plan.json --results DIR/again"))
+                .contains("the replay is the same");
+    }
+
+    @Test
+    void aLossOnALaterPageIsFoundWithTheLineThatTheVerdictNames() throws IOException {
+        assertThat(service("loses", "", "").ordeal(2, RUN))
+                .contains("Write  pages: {next: /next}  in the check");
+        assertThat(service("loses", PAGES, "").ordeal(1, RUN))
+                .contains("was acknowledged, but has no matching row");
+    }
+
+    @Test
+    void anErrorWithoutAFaultIsAWarningWithItsExceptionUntilALineMakesItAViolation()
+            throws IOException {
+        String line = "no errors: {no_errors: 500}";
+
+        assertThat(service("raises", PAGES, "").ordeal(0, RUN))
+                .containsSubsequence(
+                        "Warning:",
+                        "without any fault got HTTP 500 (upload)",
+                        "app logged \"KeyError: 'thumbnail'\"",
+                        line);
+        assertThat(service("raises", PAGES, line).ordeal(1, RUN))
+                .contains("upload got HTTP 500 without any fault");
+    }
+
+    @Test
+    void aServerThatSendsOnlyErrorsOfGraphQlIsUndecided() throws IOException {
+        DescribedService service = new DescribedService(directory);
+        service.write(
+                "uploads.py",
+                """
+                services: {app: {start: [python3, -S, uploads.py, none], ports: {client: 8000}}}
+                operations: {buy: {http: POST /graphql, graphql: {query: "mutation { buy }"}}}
+                """);
+
+        assertThat(service.ordeal(2, RUN + " --start-timeout 5s"))
+                .containsSubsequence(
+                        "UNDECIDED: none of", "buy operations succeeded", "not logged in");
+    }
+
+    @Test
+    void aSearchWarnsOnceAndCountsTheStatusesOfAllTries() throws IOException {
+        String printed =
+                service("raises", PAGES, "")
+                        .ordeal(
+                                2,
+                                "explore operations --seed 1 --tries 2 --system DIR/ordeal.yaml --results DIR/results");
+
+        assertThat(printed)
+                .containsOnlyOnce("got HTTP 500 (upload)")
+                .contains("KeyError: 'thumbnail'");
+        assertThat(
+                        SearchPage.read(
+                                        Folders.list(directory.resolve("results/searches"))
+                                                .getFirst())
+                                .orElseThrow()
+                                .tested()
+                                .statuses()
+                                .lines())
+                .anyMatch(line -> line.contains("× 500"));
+    }
+}

@@ -1,0 +1,153 @@
+package dev.ordeal.descriptions.fetch;
+
+import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.systems.http.Http;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.ProxySelector;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/// Files of Maven Central with known size and SHA-256.
+///
+/// @param central the address of Maven Central or of its mirror, with a slash at the end
+/// @param repository the user's local Maven repository, whose files are not downloaded again
+record PinnedFiles(URI central, Path repository, ProxySelector proxies, List<Pin> pins)
+        implements Fetched.Source {
+    private static final Duration CONNECT = Duration.ofSeconds(20);
+
+    /// A download that takes longer is cancelled, because its connection hangs.
+    private static final Duration LONGEST = Duration.ofMinutes(15);
+
+    /// @param artifact `maven:GROUP:ARTIFACT:VERSION`, or `archive:…` for a jar of which only the archives in it are kept, unpacked
+    record Pin(String artifact, long bytes, String sha256) {
+        private String path() {
+            String[] words = artifact.split(":", -1);
+            return "%s/%s/%s/%s-%s.jar"
+                    .formatted(words[1].replace('.', '/'), words[2], words[3], words[2], words[3]);
+        }
+    }
+
+    static PinnedFiles forUser(List<Pin> pins) {
+        Path home = Path.of(System.getProperty("user.home"));
+        MavenSettings settings = MavenSettings.read(home.resolve(".m2/settings.xml"));
+        UserProxies proxies = new UserProxies(settings.proxies(), System.getenv());
+        return new PinnedFiles(settings.central(), settings.repository(), proxies, pins);
+    }
+
+    @Override
+    public String contents() {
+        long bytes = pins.stream().mapToLong(Pin::bytes).sum();
+        return Plural.plain(pins.size(), "file") + " from Maven Central, " + size(bytes);
+    }
+
+    static String size(long bytes) {
+        return String.format(Locale.ROOT, "%.1f MB", bytes / 1e6);
+    }
+
+    @Override
+    public void into(Path folder) throws IOException {
+        for (Pin pin : pins) {
+            Path file = folder.resolve(Path.of(pin.path()).getFileName());
+            Path byHand = folder.resolveSibling(file.getFileName());
+            Path local = Files.isRegularFile(byHand) ? byHand : repository.resolve(pin.path());
+            if (Files.isRegularFile(local) && sha256(local).equals(pin.sha256)) {
+                Files.copy(local, file);
+            } else {
+                downloadOrExplain(pin, file, byHand);
+            }
+            if (pin.artifact.startsWith("archive:")) {
+                unpack(file, folder);
+                Files.delete(file);
+            }
+        }
+    }
+
+    private void downloadOrExplain(Pin pin, Path file, Path byHand) throws IOException {
+        try {
+            download(pin, file);
+        } catch (IOException e) {
+            String advice =
+                    Files.exists(byHand)
+                            ? "%s is not that file, whose SHA-256 is %s"
+                                    .formatted(byHand, pin.sha256)
+                            : "Without a download, get %s from Maven Central and save it as %s"
+                                    .formatted(pin.path(), byHand);
+            throw new IOException(e.getMessage() + ". " + advice, e);
+        }
+    }
+
+    private void download(Pin pin, Path file) throws IOException {
+        URI address = central.resolve(pin.path());
+        int status = download(address, file);
+        if (status != 200) {
+            boolean closed = List.of(401, 403, 407).contains(status);
+            String why = closed ? ": it asks for credentials, which only Maven has" : "";
+            throw new IOException(address + " answers with HTTP " + status + why);
+        }
+        if (Files.size(file) != pin.bytes) {
+            String size = " came with " + Files.size(file) + " bytes of " + pin.bytes;
+            throw new IOException(address + size + ": try again");
+        }
+        if (!sha256(file).equals(pin.sha256)) {
+            String found = address + " has the SHA-256 " + sha256(file);
+            throw new IOException(found + ", and should have " + pin.sha256);
+        }
+    }
+
+    private int download(URI address, Path file) throws IOException {
+        HttpClient http =
+                HttpClient.newBuilder()
+                        .connectTimeout(CONNECT)
+                        .followRedirects(HttpClient.Redirect.NORMAL)
+                        .proxy(proxies)
+                        .build();
+        try {
+            var request = HttpRequest.newBuilder(address);
+            return Http.send(http, request, BodyHandlers.ofFile(file), LONGEST).statusCode();
+        } catch (IOException e) {
+            throw new IOException("%s: %s".formatted(address, e), e);
+        } finally {
+            http.shutdownNow();
+        }
+    }
+
+    private static String sha256(Path file) throws IOException {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+                in.transferTo(OutputStream.nullOutputStream());
+            }
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+
+    private static void unpack(Path jar, Path into) throws IOException {
+        try (ZipInputStream in = new ZipInputStream(Files.newInputStream(jar))) {
+            for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                if (entry.getName().matches("[\\w.-]+\\.(txz|tgz|tar\\.\\w+)")) {
+                    Path archive = into.resolve(entry.getName());
+                    Files.copy(in, archive);
+                    Commands.run(List.of("tar", "-xf", archive.toString()), into);
+                    Files.delete(archive);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package dev.ordeal.descriptions.operations;
+
+import dev.ordeal.systems.http.HttpSession;
+import dev.ordeal.systems.http.Payload;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// A request, and the server that gets it.
+record Hop(HttpSession.Request request, OwnServices.Server server) {
+    private static final Pattern AUTHORITY = Pattern.compile("(\\[.*]|[^:]*)(?::(\\d{1,5})?)?");
+    private static final String HOST = "Host";
+
+    Hop with(HttpSession.Request other) {
+        return new Hop(other, server);
+    }
+
+    /// The same request for a URL that a server has sent. It stays plain HTTP, because clients are behind the place where TLS ends.
+    ///
+    /// @throws ConnectException if the URL leads to none of the system's services
+    Hop to(String url, OwnServices services) throws ConnectException {
+        Urls.Resolved next = Urls.resolve(request.path(), url);
+        if (!next.scheme().matches("(https?)?")) {
+            throw new ConnectException("not sent: " + next.scheme() + ": is no URL of HTTP");
+        }
+        HttpSession.Request moved = request.at(next.target());
+        String host = request.headers().getOrDefault(HOST, server.address().toString());
+        if (next.authority().isEmpty() || next.authority().equalsIgnoreCase(host)) {
+            return with(moved);
+        }
+        OwnServices.Server other = find(next.authority(), host, services);
+        return new Hop(
+                other.isSameService() && server.isSameService()
+                        ? moved
+                        : moved.with(HOST, next.authority()),
+                other);
+    }
+
+    /// The request that a browser sends after a redirect. Another service gets no credentials.
+    Hop redirected(HttpSession.Response response, OwnServices services) throws ConnectException {
+        // A header was read as Latin-1, but servers write UTF-8 into this one.
+        byte[] location =
+                response.headers()
+                        .getOrDefault("Location", "")
+                        .getBytes(StandardCharsets.ISO_8859_1);
+        Hop next = to(new String(location, StandardCharsets.UTF_8), services);
+        HttpSession.Request moved = next.request;
+        if (!next.server.isSameService()) {
+            moved = moved.with("Authorization", null).with("Cookie", null);
+        }
+        // Many stores answer 301 or 302 where they mean 307. A GET would look like an acknowledged
+        // write.
+        boolean isForwarded =
+                services.areReplicas()
+                        && !next.server.address().equals(server.address())
+                        && withoutQuery(moved).equals(withoutQuery(request));
+        boolean becomesGet =
+                response.status() == 303
+                        ? !moved.method().equals("HEAD")
+                        : response.status() < 303 && moved.method().equals("POST");
+        return next.with(
+                becomesGet && !isForwarded
+                        ? new HttpSession.Request(
+                                        "GET", moved.path(), moved.headers(), Payload.NONE)
+                                .with(RequestBody.CONTENT_TYPE, null)
+                                .with("Content-Encoding", null)
+                        : moved);
+    }
+
+    private static String withoutQuery(HttpSession.Request request) {
+        return request.path().split("\\?", 2)[0];
+    }
+
+    /// A proxy may add its port to the `Host` that it got, or drop it.
+    private OwnServices.Server find(String authority, String host, OwnServices services)
+            throws ConnectException {
+        Matcher parts = AUTHORITY.matcher(authority.toLowerCase(Locale.ROOT));
+        Optional<OwnServices.Server> found = Optional.empty();
+        if (parts.matches()) {
+            boolean isSameHost = parts.group(1).equalsIgnoreCase(host.replaceFirst(":\\d+$", ""));
+            int port = parts.group(2) == null ? 80 : Integer.parseInt(parts.group(2));
+            if (isSameHost && (port == 80 || port == 443)) {
+                return server;
+            }
+            try {
+                found = services.at(parts.group(1), port);
+                if (found.isEmpty() && isSameHost && server.isSameService()) {
+                    found = services.at("localhost", port);
+                }
+            } catch (IOException e) {
+                throw new ConnectException("no connection: " + e.getMessage());
+            }
+        }
+        return found.orElseThrow(() ->
+                new ConnectException(
+                        "not sent: %s is none of the description's services. If it is the application's public name, add it as  Host  under http.headers"
+                                .formatted(authority)));
+    }
+}

@@ -1,0 +1,267 @@
+package dev.ordeal.descriptions.operations;
+
+import dev.ordeal.checker.FlowErrors;
+import dev.ordeal.checker.history.ErrorKind;
+import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.nemesis.client.ResponseLog;
+import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.systems.http.HttpSession;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Sends the request of a step, once or twice, with the cookies of a session. It sends the [Following] requests too, and reads the responses.
+///
+/// @param timeout for each request
+/// @param isLogin whether the steps are those of a log-in or of `setup`: they cannot expire, and what they keep is secret
+record StepSender(
+        HttpSession http,
+        OwnServices services,
+        Sessions sessions,
+        Session session,
+        Duration timeout,
+        boolean isLogin,
+        ResponseLog log) {
+    private static final List<Integer> REDIRECTS = List.of(301, 302, 303, 307, 308);
+
+    /// One copy of a step.
+    ///
+    /// @param number as in [Responses.Response#step]
+    private record Sending(Flow.Step step, int number, int copy) {}
+
+    /// Returns a reply for each copy that was sent.
+    ///
+    /// @param number of the step, from 1, or [Responses#LOGIN]
+    List<Reply> send(Flow.Step step, int number, Variables variables, Twice.Copy copy) {
+        List<Reply> copies;
+        try {
+            copies =
+                    send(
+                            new Sending(step.withPointers(variables), number, 1),
+                            firstHop(step.call(), variables),
+                            variables,
+                            copy);
+        } catch (ConnectException e) {
+            var unused = log.sent(number, 1);
+            copies = List.of(Reply.of(e));
+        }
+        Reply deciding = Reply.deciding(copies);
+        deciding.decide(log);
+        if (step.call().cannotRead(deciding)) {
+            log.noteUnreadable();
+        }
+        return copies;
+    }
+
+    private Hop firstHop(HttpCall call, Variables variables) throws ConnectException {
+        HttpSession.Request request = call.request(variables);
+        OwnServices.Server own = new OwnServices.Server(http.server(), true);
+        return call.hasKeptUrl()
+                ? new Hop(request.at("/"), own).to(request.path(), services)
+                : new Hop(request, own);
+    }
+
+    private List<Reply> send(Sending sending, Hop plain, Variables variables, Twice.Copy copy) {
+        HttpCall call = sending.step.call();
+        Pages pages = call.following().pages();
+        Polling polling = call.following().polling();
+        if (pages == null && polling == null) {
+            return sendCopies(
+                    sending, withCookies(plain), sessions.log == null ? copy : Twice.Copy.NONE);
+        }
+        Function<Hop, Reply> fetch = hop -> begin(http, sending, withCookies(hop)).get();
+        Supplier<Reply> attempt =
+                () ->
+                        pages == null
+                                ? fetch.apply(plain)
+                                : new PageReader(call, pages, services, fetch, log).read(plain);
+        return List.of(
+                polling == null
+                        ? attempt.get()
+                        : polling.poll(attempt, call.statuses(), variables));
+    }
+
+    private List<Reply> sendCopies(Sending original, Outgoing request, Twice.Copy copy) {
+        Sending second = new Sending(original.step, original.number, 2);
+        Supplier<Reply> pending = begin(http, original, request);
+        if (copy == Twice.Copy.AT_ONCE) {
+            try (HttpSession other = http.another()) {
+                Supplier<Reply> concurrent = begin(other, second, request);
+                return List.of(pending.get(), concurrent.get());
+            }
+        }
+        Reply first = pending.get();
+        boolean repeats =
+                copy == Twice.Copy.AFTERWARDS
+                        || (copy == Twice.Copy.IF_UNANSWERED && first.isUnanswered());
+        return repeats ? List.of(first, begin(http, second, request).get()) : List.of(first);
+    }
+
+    /// @param request that of the hop, with the cookies of the moment. Both copies of a step have the same
+    private record Outgoing(Hop hop, HttpSession.Request request) {}
+
+    private Outgoing withCookies(Hop hop) {
+        return new Outgoing(
+                hop,
+                sessions.rules.sendsCookies() && hop.server().isSameService()
+                        ? session.cookies.addTo(hop.request())
+                        : hop.request());
+    }
+
+    /// Writes a request. The supplier waits for its response, and follows the redirects.
+    private Supplier<Reply> begin(HttpSession own, Sending sending, Outgoing outgoing) {
+        Supplier<Reply> pending = beginOne(own, sending, outgoing);
+        return () -> followRedirects(own, sending, outgoing.hop, pending.get());
+    }
+
+    private Supplier<Reply> beginOne(HttpSession own, Sending sending, Outgoing outgoing) {
+        Address server = outgoing.hop.server().address();
+        boolean isElsewhere = !server.equals(own.server());
+        HttpSession connection = isElsewhere ? new HttpSession(server) : own;
+        Supplier<Reply> pending = write(connection, sending, outgoing);
+        return () -> {
+            Reply reply = pending.get();
+            if (isElsewhere) {
+                connection.close();
+            }
+            if (sessions.log != null) {
+                sessions.log.add(
+                        sending.step,
+                        outgoing.request,
+                        reply,
+                        name -> isLogin || sessions.rules.sessionValues().contains(name));
+            }
+            return reply;
+        };
+    }
+
+    private Supplier<Reply> write(HttpSession connection, Sending sending, Outgoing outgoing) {
+        int entry = log.sent(sending.number, sending.copy);
+        if (Thread.currentThread().isInterrupted()) {
+            return () -> Reply.of(new ConnectException("the client is closed"));
+        }
+        try {
+            HttpSession.Pending pending = connection.begin(outgoing.request, deadline());
+            return () -> await(pending, entry, sending.step, outgoing);
+        } catch (IOException e) {
+            return () -> Reply.of(e);
+        }
+    }
+
+    private Reply await(HttpSession.Pending pending, int entry, Flow.Step step, Outgoing outgoing) {
+        try {
+            HttpSession.Response response = pending.response(deadline());
+            log.received(entry, response.status());
+            if (outgoing.hop.server().isSameService()) {
+                session.cookies.store(outgoing.request, response);
+            }
+            return read(step, response);
+        } catch (IOException e) {
+            return Reply.of(e);
+        }
+    }
+
+    private long deadline() {
+        return System.nanoTime() + timeout.toNanos();
+    }
+
+    /// A redirect that the description lists is an answer.
+    private static boolean isFollowed(HttpCall call, Reply reply) {
+        HttpSession.Response response = reply.response();
+        return call.following().redirects() > 0
+                && response != null
+                && REDIRECTS.contains(response.status())
+                && response.headers().containsKey("Location")
+                && call.statuses().of(response).isEmpty()
+                && !reply.isExpired();
+    }
+
+    private Reply followRedirects(HttpSession own, Sending sending, Hop start, Reply first) {
+        HttpCall call = sending.step.call();
+        Hop hop = start;
+        Reply reply = first;
+        int followed = 0;
+        while (isFollowed(call, reply)) {
+            HttpSession.Response response = Objects.requireNonNull(reply.response());
+            if (followed++ == call.following().redirects()) {
+                return reply.unknown(
+                        "HTTP %s after %s redirects".formatted(response.status(), followed - 1));
+            }
+            try {
+                hop = hop.redirected(response, services);
+            } catch (ConnectException e) {
+                return reply.unknown(
+                        "HTTP %s redirects to a request that was %s"
+                                .formatted(response.status(), e.getMessage()));
+            }
+            reply = beginOne(own, sending, withCookies(hop)).get();
+        }
+        boolean mayHaveChanged = followed > 0 && sending.step.changes();
+        boolean isAboutTheRequest =
+                reply.status() / 100 == 2
+                        || (reply.response() != null
+                                && hop.request().method().equals(call.method()));
+        return mayHaveChanged
+                        && !isAboutTheRequest
+                        && (reply.isAbsentBy(call.statuses())
+                                || !(reply.outcome() instanceof Completion.Ok))
+                ? reply.unknown(reply.summary() + ", after a redirect of the change")
+                : reply;
+    }
+
+    private Reply read(Flow.Step step, HttpSession.Response response) {
+        Statuses statuses = step.call().statuses();
+        if (!isLogin
+                && sessions.rules.expired().stream()
+                        .anyMatch(
+                                rule -> rule.matches(response) && !statuses.listsAsAnswer(rule))) {
+            return new Reply(
+                    new Completion.Failed(FlowErrors.SESSION_REJECTED + quoted(response)),
+                    ErrorKind.ofStatus(response.status()),
+                    response,
+                    Map.of(),
+                    true,
+                    "");
+        }
+        Reply reply = step.call().reply(response, this::quoted);
+        Completion outcome = reply.outcome();
+        Map<String, Object> kept = new LinkedHashMap<>();
+        if (outcome instanceof Completion.Ok && !step.call().meansAbsent(response)) {
+            for (var keep : step.keep().entrySet()) {
+                Optional<Object> value = keep.getValue().from(response, session.cookies);
+                if (value.isPresent()) {
+                    kept.put(keep.getKey(), value.get());
+                } else {
+                    outcome =
+                            new Completion.Unknown(
+                                    "cannot keep %s: no %s in %s"
+                                            .formatted(
+                                                    keep.getKey(),
+                                                    keep.getValue().description(),
+                                                    quoted(response)));
+                }
+            }
+        }
+        Object result = kept.remove(Flow.RESULT);
+        if (result != null && outcome instanceof Completion.Ok) {
+            outcome = Completion.saw(result);
+        }
+        return new Reply(outcome, reply.errorKind(), response, kept, false, reply.nextPage());
+    }
+
+    /// Errors go into the history, and the response to a successful log-in has a secret.
+    private String quoted(HttpSession.Response response) {
+        return HttpCall.quoted(
+                response.status(),
+                isLogin && response.status() < 400
+                        ? ""
+                        : sessions.setup.masked(session.masked(response.body())));
+    }
+}

@@ -1,0 +1,133 @@
+package dev.ordeal.descriptions.yaml;
+
+import dev.ordeal.descriptions.operations.OwnServices;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.ReplaySetting;
+import dev.ordeal.nemesis.system.Service;
+import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.nemesis.system.TestedSystem.Port;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/// The servers of a description, as the clients of one node reach them.
+record DescribedServices(Description description, Placement node) implements OwnServices {
+    private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "[::1]");
+
+    @Override
+    public Optional<Server> at(String host, int port) throws IOException {
+        Services services = ServiceDescription.services(description.services, description.nodes);
+        Address own = node.address(TestedSystem.CLIENT);
+        for (var other : node.addresses().entrySet()) {
+            for (Address address : other.getValue().values()) {
+                if (address.port() == port && address.host().equals(host)) {
+                    return Optional.of(
+                            new Server(address, isSameService(services, other.getKey())));
+                }
+            }
+        }
+        Optional<Server> advertised =
+                ignoresReplicas() ? Optional.empty() : advertisedAt(services, host, port);
+        if (advertised.isPresent()) {
+            return advertised;
+        }
+        Service ownService = serviceOf(services, node.id());
+        String ownName =
+                description.attached instanceof ComposedNodes containers
+                        ? containers.service(node.id())
+                        : ownService.name();
+        boolean isClientPort =
+                port == own.port()
+                        || ownService.ports().contains(new Port(TestedSystem.CLIENT, port));
+        if (isClientPort && (LOOPBACK.contains(host) || host.equals(ownName))) {
+            return Optional.of(new Server(own, true));
+        }
+        if (description.attached instanceof ComposedNodes containers) {
+            return containers.hasService(host)
+                    ? Optional.of(new Server(containers.address(host, port), host.equals(ownName)))
+                    : Optional.empty();
+        }
+        return byName(services, host, port);
+    }
+
+    @Override
+    public boolean areReplicas() {
+        return !ignoresReplicas()
+                && (description.tellsLeader() || description.load.ownLoads.isEmpty());
+    }
+
+    private boolean ignoresReplicas() {
+        return description.replaySettings.contains(ReplaySetting.REDIRECTS_IGNORE_REPLICAS);
+    }
+
+    /// Finds a node by the address that it was given for itself, which this machine may be unable to reach.
+    private Optional<Server> advertisedAt(Services services, String host, int port) {
+        for (var other : description.identities.inside().entrySet()) {
+            for (var named : other.getValue().entrySet()) {
+                if (named.getValue().port() == port && named.getValue().host().equals(host)) {
+                    return Optional.of(
+                            new Server(
+                                    node.address(other.getKey(), named.getKey()),
+                                    isSameService(services, other.getKey())));
+                }
+            }
+        }
+        return node.addresses().keySet().stream()
+                .filter(other -> areReplicas() && hasClientPortAt(other, services, host, port))
+                .findFirst()
+                .map(other -> new Server(node.address(other, TestedSystem.CLIENT), true));
+    }
+
+    /// Peers in a compose file redirect to one of the leader's host names, or to the port that it publishes.
+    private boolean hasClientPortAt(NodeId other, Services services, String host, int port) {
+        Optional<Integer> clientPort =
+                (description.attached instanceof ComposedNodes containers
+                                ? containers.portsOf(other)
+                                : serviceOf(services, other).ports())
+                        .stream()
+                                .filter(known -> known.name().equals(TestedSystem.CLIENT))
+                                .map(Port::number)
+                                .findFirst();
+        if (clientPort.isEmpty()) {
+            return false;
+        }
+        if (!LOOPBACK.contains(host)) {
+            return clientPort.get() == port && description.identities.aliases(other).contains(host);
+        }
+        Address reached = node.address(other, TestedSystem.CLIENT);
+        return (LOOPBACK.contains(reached.host()) && reached.port() == port)
+                || description
+                        .composeService(other)
+                        .flatMap(service -> service.portPublishedAt(port))
+                        .equals(clientPort);
+    }
+
+    /// The first node of a service stands for it.
+    private Optional<Server> byName(Services services, String host, int port) {
+        for (NodeId other : node.addresses().keySet()) {
+            Service service = serviceOf(services, other);
+            if (host.equals(other.name()) || host.equals(service.name())) {
+                return service.ports().stream()
+                        .filter(known -> known.number() == port)
+                        .findFirst()
+                        .map(known ->
+                                new Server(
+                                        node.address(other, known.name()),
+                                        isSameService(services, other)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isSameService(Services services, NodeId other) {
+        return serviceOf(services, other).equals(serviceOf(services, node.id()));
+    }
+
+    /// A run may have more numbered nodes than the description.
+    private static Service serviceOf(Services services, NodeId node) {
+        return services.areNamed() ? services.of(node) : services.all().getFirst();
+    }
+}

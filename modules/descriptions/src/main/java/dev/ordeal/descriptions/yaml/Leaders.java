@@ -1,0 +1,249 @@
+package dev.ordeal.descriptions.yaml;
+
+import dev.ordeal.descriptions.yaml.LeaderAnswer.Meaning;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.system.Membership.Change;
+import dev.ordeal.nemesis.system.NodeStatus;
+import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.TestedSystem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/// Finds out who leads by asking each node whether it does, and changes the members by commands.
+///
+/// An isolated leader does not know yet that another was elected. If the answers contain no term, each node that begins to lead gets
+/// the next number instead, so that the latest leader counts.
+final class Leaders {
+
+    private static final SortedMap<String, Address> NONE = Collections.emptySortedMap();
+    private static final int MAX_QUOTED = 400;
+
+    /// How long answers may stay unclear before the first leader is recognized.
+    private static final Duration FIRST_ELECTION = Duration.ofSeconds(5);
+
+    private final Question question;
+    private final LeaderFormat format;
+    private final @Nullable Members members;
+    private final NodeIdentities identities;
+    private final BareOnes bareOnes = new BareOnes();
+    private final Map<NodeId, Long> unclearSinceNanos = new ConcurrentHashMap<>();
+    private final AtomicLong elections = new AtomicLong();
+    private final Map<NodeId, Long> since = new ConcurrentHashMap<>();
+
+    /// Whether a leader has answered with a text. Until then the status or the exit code alone counts as yes.
+    private volatile boolean answersWithText;
+
+    /// Whether only one node answered successfully, with a text that we do not understand, such as `PONG`. The status or the exit code
+    /// then tells the leader from the others.
+    private volatile boolean onlyLeadersSucceed;
+
+    private volatile boolean hasRecognizedLeader;
+    private volatile boolean unclearMeansYes;
+
+    /// @param list asks the leader; its answer contains the names or the addresses of all members
+    /// @param transfer the command that makes a member the leader; empty: there is none
+    /// @param joinArguments those with which a replaced node starts; empty: those of `join`
+    record Members(
+            Question list,
+            List<Template> add,
+            List<Template> remove,
+            List<Template> transfer,
+            List<Template> joinArguments) {}
+
+    /// @param members null: they cannot be changed
+    Leaders(
+            Question question,
+            LeaderFormat format,
+            @Nullable Members members,
+            NodeIdentities identities) {
+        this.question = question;
+        this.format = format;
+        this.members = members;
+        this.identities = identities;
+    }
+
+    /// From now on, every answer that is neither a no nor another node is a yes. A description that points at the fields of the answer
+    /// is still read as it says.
+    void takeUnclearAnswersAsYes() {
+        unclearMeansYes = format.equals(LeaderFormat.DEFAULT);
+    }
+
+    /// @throws IOException if the node does not answer; it may still lead
+    /// @throws ClusterException if the answer does not say who leads, or who the members are
+    NodeStatus status(Placement node, Duration timeout) throws IOException {
+        NodeId id = node.id();
+        LeaderAnswer said = ask(node, timeout);
+        if (said.meaning() != Meaning.LEADS) {
+            since.remove(id);
+            return NodeStatus.of(id, false, said.term(), 0);
+        }
+        long term =
+                said.term() > 0
+                        ? said.term()
+                        : since.computeIfAbsent(id, it -> elections.incrementAndGet());
+        NodeStatus status = NodeStatus.of(id, true, term, 0);
+        return members == null ? status : status.withVoters(voters(members.list, node, timeout));
+    }
+
+    LeaderAnswer ask(Placement node, Duration timeout) throws IOException {
+        Optional<String> answer = Optional.empty();
+        try {
+            answer = question.ask(node, question.patience(timeout));
+        } finally {
+            if (!unclearMeansYes) {
+                bareOnes.note(node.id(), answer.orElse("").strip(), System.nanoTime());
+            }
+        }
+        if (answer.isEmpty()) {
+            unclearSinceNanos.remove(node.id());
+        }
+        // Reading the clock advances it in a simulation, so it is read only if the time matters.
+        return answer.map(text -> read(text, node, unclearMeansYes ? 0 : System.nanoTime()))
+                .orElse(new LeaderAnswer(Meaning.DOES_NOT_LEAD, 0));
+    }
+
+    /// Reads the text of the answer yes. Without more, the node leads; but a text may also name the leader.
+    LeaderAnswer read(String answer, Placement node, long nowNanos) {
+        String text = answer.strip();
+        if (text.isEmpty()) {
+            return new LeaderAnswer(
+                    answersWithText || !format.result().isEmpty()
+                            ? Meaning.DOES_NOT_LEAD
+                            : Meaning.LEADS,
+                    0);
+        }
+        if (text.matches("[01]") && bareOnes.meanYes()) {
+            text = Boolean.toString(text.equals("1"));
+        }
+        LeaderAnswer said =
+                unclearMeansYes
+                        ? LeaderFormat.readUnclearAsYes(text, node, identities)
+                        : format.read(text, node, identities);
+        boolean isMistake = isMistake(said.meaning(), node.id(), nowNanos);
+        if (said.meaning() == Meaning.UNCLEAR && isSuccessEnough(isMistake)) {
+            hasRecognizedLeader = true;
+            return new LeaderAnswer(Meaning.LEADS, said.term());
+        }
+        if (said.meaning() == Meaning.LEADS) {
+            hasRecognizedLeader = true;
+            if (!text.startsWith("{")) {
+                answersWithText = true;
+            }
+        }
+        if (isMistake) {
+            String advice =
+                    format.result().isEmpty()
+                            ? "it must say who leads, such as {\"leader\": \"%s\"}. If another field does, write  leader: {%s: …, result: /POINTER}"
+                                    .formatted(node.id(), question.isUrl() ? "url" : "command")
+                            : "%s must be the node's role, or the leader's name, number or address. For another kind of ID, add  id: /POINTER  to the node's own"
+                                    .formatted(format.result());
+            throw new ClusterException(
+                    "%s answered the leader query with %s: %s"
+                            .formatted(node.id(), shortened(text), advice));
+        }
+        return said;
+    }
+
+    /// Whether a successful answer means yes although its text is unclear. It does once a single node has given such answers for long.
+    private boolean isSuccessEnough(boolean hasBeenUnclearForLong) {
+        if (hasBeenUnclearForLong && unclearSinceNanos.size() == 1 && format.result().isEmpty()) {
+            onlyLeadersSucceed = true;
+        }
+        return onlyLeadersSucceed;
+    }
+
+    /// Once the description has found a leader, an odd answer only means that this node does not lead.
+    private boolean isMistake(Meaning meaning, NodeId node, long nowNanos) {
+        if (hasRecognizedLeader && !unclearMeansYes) {
+            return false;
+        }
+        if (meaning == Meaning.UNCLEAR) {
+            return nowNanos - unclearSinceNanos.computeIfAbsent(node, first -> nowNanos)
+                    > FIRST_ELECTION.toNanos();
+        }
+        unclearSinceNanos.remove(node);
+        return meaning == Meaning.UNRELATED;
+    }
+
+    private static String shortened(String answer) {
+        String text = answer.strip().replaceAll("\\s+", " ");
+        return text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) + "…" : text;
+    }
+
+    private SortedSet<NodeId> voters(Question list, Placement leader, Duration timeout)
+            throws IOException {
+        String answer =
+                list.ask(leader, list.patience(timeout))
+                        .filter(text -> text.chars().anyMatch(Character::isLetterOrDigit))
+                        .orElseThrow(() -> new IOException("the leader lists no members"));
+        SortedSet<NodeId> named = identities.mentionedIn(answer, leader);
+        if (named.isEmpty()) {
+            throw new ClusterException(
+                    "%s listed the members as %s: the list must contain their names, such as %s, or their addresses"
+                            .formatted(leader.id(), shortened(answer), leader.id()));
+        }
+        return named;
+    }
+
+    boolean changeMembers() {
+        return members != null;
+    }
+
+    List<Template> joinArguments() {
+        return members == null ? List.of() : members.joinArguments;
+    }
+
+    boolean transfers() {
+        return members != null && !members.transfer.isEmpty();
+    }
+
+    boolean change(Placement leader, Change change, Duration timeout) throws IOException {
+        Members commands = Objects.requireNonNull(members);
+        return switch (change) {
+            case Change.Add(NodeId node, Address address) ->
+                    run(commands.add, leader, at(leader, node, address), timeout);
+            case Change.Remove(NodeId node) ->
+                    run(commands.remove, leader, at(leader, node, null), timeout);
+            case Change.Transfer(NodeId to) ->
+                    transfers() && run(commands.transfer, leader, at(leader, to, null), timeout);
+        };
+    }
+
+    private boolean run(List<Template> command, Placement leader, Placement node, Duration timeout)
+            throws IOException {
+        List<String> words = Template.command(command, node, leader);
+        return Question.answer(words, question.commands().asClient(words, Map.of(), timeout))
+                .isPresent();
+    }
+
+    /// The place of a node with its addresses for others.
+    ///
+    /// @param peer null: as it was
+    private Placement at(Placement leader, NodeId node, @Nullable Address peer) {
+        SortedMap<NodeId, SortedMap<String, Address>> addresses = new TreeMap<>(leader.addresses());
+        SortedMap<String, Address> fromHere = addresses.getOrDefault(node, NONE);
+        addresses.putAll(identities.inside());
+        SortedMap<String, Address> own = new TreeMap<>(addresses.getOrDefault(node, NONE));
+        if (peer != null) {
+            own.put(TestedSystem.PEER, peer);
+        }
+        addresses.put(node, own);
+        Path folder = leader.directory().resolveSibling(node.name());
+        SortedSet<NodeId> members = leader.members();
+        return new Placement(node, members, addresses, fromHere, folder, null, false, false);
+    }
+}

@@ -1,0 +1,87 @@
+package dev.ordeal.descriptions.yaml;
+
+import dev.ordeal.nemesis.system.DescriptionFiles;
+import dev.ordeal.nemesis.system.InvalidSystemException;
+import dev.ordeal.nemesis.system.Leadership;
+import dev.ordeal.nemesis.system.Membership;
+import dev.ordeal.nemesis.system.SystemSource;
+import dev.ordeal.nemesis.system.TestedSystem;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Finds systems by the name of the YAML file that describes them. A system has the facets that its description has; their methods are
+/// those of [YamlSystem].
+public final class YamlSource implements SystemSource {
+    @Override
+    public Optional<TestedSystem> named(String name) {
+        if (!name.endsWith(".yaml") && !name.endsWith(".yml")) {
+            return Optional.empty();
+        }
+        return Optional.of(of(Description.read(requireFile(Path.of(name)))));
+    }
+
+    /// Reads a description whose client and claims a test in Java supplies, so that the file may lack them.
+    public static TestedSystem readForOtherClient(Path file) {
+        return of(Description.readForOtherClient(requireFile(file)));
+    }
+
+    private static Path requireFile(Path file) {
+        if (!DescriptionFiles.exists(file)) {
+            throw new InvalidSystemException(
+                    "there is no file " + file + ": ordeal init writes one to begin with");
+        }
+        return file;
+    }
+
+    static TestedSystem of(Description description) {
+        ForeignNodes nodes = description.attached;
+        boolean changesMembers = description.leaders != null && description.leaders.changeMembers();
+        ComposedServices composed = description.composed;
+        if (composed != null) {
+            return description.tellsLeader()
+                    ? new LedImages(description, composed)
+                    : new ImageSystem(description, composed);
+        }
+        if (!description.tellsLeader()) {
+            return nodes == null
+                    ? new YamlSystem(description)
+                    : new AttachedSystem(description, nodes);
+        }
+        if (nodes == null) {
+            return changesMembers ? new Changing(description) : new Led(description);
+        }
+        return changesMembers
+                ? new ChangingAttached(description, nodes)
+                : new LedAttached(description, nodes);
+    }
+
+    private static final class Led extends YamlSystem implements Leadership {
+        Led(Description description) {
+            super(description);
+        }
+    }
+
+    private static final class Changing extends YamlSystem implements Membership {
+        Changing(Description description) {
+            super(description);
+        }
+    }
+
+    private static final class LedAttached extends AttachedSystem implements Leadership {
+        LedAttached(Description description, ForeignNodes nodes) {
+            super(description, nodes);
+        }
+    }
+
+    private static final class ChangingAttached extends AttachedSystem implements Membership {
+        ChangingAttached(Description description, ForeignNodes nodes) {
+            super(description, nodes);
+        }
+    }
+
+    private static final class LedImages extends ImageSystem implements Leadership {
+        LedImages(Description description, ComposedServices composed) {
+            super(description, composed);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.ordeal.systems.http;
+
+import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.virtual.ProcessLocal;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Keeps connections for the next request.
+final class HttpConnections {
+    /// Older ones are closed, so that those to nodes of earlier runs do not stay.
+    /// In real time it outlasts the gap between two polls, but not the shortest usual keep-alive of servers. In
+    /// simulation, stored plans depend on it.
+    private final long idleNanos = ProcessLocal.isSimulated() ? 250_000_000L : 1_500_000_000L;
+
+    private record Idle(HttpConnection connection, long sinceNanos) {}
+
+    /// The oldest first.
+    private final List<Idle> idle = new ArrayList<>();
+
+    /// An idle connection, or a new one.
+    ///
+    /// @throws ConnectException if there is none, or [HttpConnectTimeoutException]: nothing was sent then
+    HttpConnection to(Address server, Duration timeout) throws IOException {
+        for (var kept = take(server); kept.isPresent(); kept = take(server)) {
+            if (kept.get().isStillOpen()) {
+                return kept.get();
+            }
+            kept.get().close();
+        }
+        try {
+            return new HttpConnection(server, timeout);
+        } catch (HttpTimeoutException e) {
+            throw new HttpConnectTimeoutException("no connection to " + server + " in time");
+        } catch (IOException e) {
+            throw new ConnectException(e.getMessage());
+        }
+    }
+
+    private synchronized Optional<HttpConnection> take(Address server) {
+        closeOld();
+        for (int i = idle.size() - 1; i >= 0; i--) {
+            if (idle.get(i).connection.server.equals(server)) {
+                return Optional.of(idle.remove(i).connection);
+            }
+        }
+        return Optional.empty();
+    }
+
+    synchronized void keep(HttpConnection connection) {
+        idle.add(new Idle(connection, System.nanoTime()));
+    }
+
+    private void closeOld() {
+        long now = System.nanoTime();
+        for (var each = idle.iterator(); each.hasNext(); ) {
+            Idle next = each.next();
+            if (now - next.sinceNanos > idleNanos) {
+                next.connection.close();
+                each.remove();
+            }
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package dev.ordeal.lab.swarm;
+
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// What a number of simulated runs showed. It has no records of the runs: whoever wants one simulates the seed again.
+///
+/// @param workedNanos the real time that the simulations took, one after the other
+/// @param coverage the number of events of each kind, in a fixed order
+/// @param notValid the runs that are violated, undecided or restless, in the order of the seeds
+public record SeedResults(
+        long seeds,
+        long simulatedNanos,
+        long workedNanos,
+        Map<String, Long> coverage,
+        List<NotValid> notValid)
+        implements Serializable {
+    public static final SeedResults NONE = new SeedResults(0, 0, 0, Map.of(), List.of());
+
+    /// The label of a run that is valid, but in which the service did far more than [usual][UsualWork].
+    static final String RESTLESS = "restless";
+
+    /// A run that is violated, undecided or restless.
+    ///
+    /// @param verdict its label, or [#RESTLESS]
+    public record NotValid(long seed, String verdict, String sentence) implements Serializable {
+        public boolean violated() {
+            return verdict.equals("violated");
+        }
+    }
+
+    public SeedResults {
+        coverage = Collections.unmodifiableMap(new LinkedHashMap<>(coverage));
+        notValid = List.copyOf(notValid);
+    }
+
+    public SeedResults plus(SeedResults later) {
+        Map<String, Long> counts = new LinkedHashMap<>(coverage);
+        later.coverage.forEach((what, times) -> counts.merge(what, times, Long::sum));
+        List<NotValid> all = new ArrayList<>(notValid);
+        all.addAll(later.notValid);
+        return new SeedResults(
+                seeds + later.seeds,
+                simulatedNanos + later.simulatedNanos,
+                workedNanos + later.workedNanos,
+                counts,
+                all);
+    }
+
+    SeedResults in(long nanos) {
+        return new SeedResults(seeds, simulatedNanos, nanos, coverage, notValid);
+    }
+
+    public long violated() {
+        return notValid.stream().filter(NotValid::violated).count();
+    }
+
+    public long restless() {
+        return notValid.stream().filter(it -> it.verdict().equals(RESTLESS)).count();
+    }
+
+    public long undecided() {
+        return notValid.size() - violated() - restless();
+    }
+
+    public boolean goesOn(boolean keepGoing) {
+        return keepGoing || violated() == 0;
+    }
+}

@@ -1,0 +1,36 @@
+package dev.ordeal.results.report.advice;
+
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.results.night.Signature;
+import dev.ordeal.results.report.findings.Findings;
+import java.util.Map;
+import java.util.Optional;
+
+/// Names the claim `stale-reads` to the user of a store whose reads lag although nothing disturbs it.
+public final class ClaimAdvice {
+    private static final Map<String, String> CHECK_BY_WORKLOAD =
+            Map.of("register", "linearizable register", "kv", "linearizable kv-lists");
+
+    private ClaimAdvice() {}
+
+    public static Optional<String> of(String workload, History history, Judgement judgement) {
+        long firstFaultNanos =
+                history.nemesis(NemesisEvent.FaultInjected.class)
+                        .mapToLong(NemesisEvent::timeNanos)
+                        .min()
+                        .orElse(Long.MAX_VALUE);
+        return judgement.violated().stream()
+                .filter(finding -> finding.check().equals(CHECK_BY_WORKLOAD.get(workload)))
+                .flatMap(finding -> Findings.evidence(finding).stream())
+                .filter(piece -> piece.kind().equals(Signature.STALE_READ))
+                .filter(piece ->
+                        piece.operations().stream()
+                                .allMatch(i -> history.lastNanos(i) < firstFaultNanos))
+                .findAny()
+                .map(piece ->
+                        "Reads were stale without any fault. If that is by design, use  claims: {%s: stale-reads}  or --claim stale-reads"
+                                .formatted(workload));
+    }
+}

@@ -1,0 +1,40 @@
+package dev.ordeal.results.report.advice;
+
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.history.Responses;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Warns of paged reads whose cursor no response of the run had. Either the list was short, or the description names the wrong field.
+final class CursorWarnings {
+    private CursorWarnings() {}
+
+    /// By the name of the read.
+    static Map<String, String> of(History history) {
+        Map<String, String> warnings = new TreeMap<>();
+        Set<String> turnedAPage = new HashSet<>();
+        for (int index = 0; index < history.size(); index++) {
+            Responses responses = history.responses(index);
+            String read = history.f(index);
+            if (!responses.missingCursor().isEmpty()) {
+                warnings.put(
+                        read,
+                        Printable.line(
+                                "no response to \"%s\" had %s, so only first pages were read. If the list has more, correct  pages"
+                                        .formatted(read, responses.missingCursor())));
+            } else if (repeatsAStep(responses)) {
+                turnedAPage.add(read);
+            }
+        }
+        warnings.keySet().removeAll(turnedAPage);
+        return warnings;
+    }
+
+    private static boolean repeatsAStep(Responses responses) {
+        return responses.all().size() > 1
+                && Set.copyOf(responses.all()).size() < responses.all().size();
+    }
+}

@@ -1,0 +1,237 @@
+package dev.ordeal.results.report.files;
+
+import dev.ordeal.applicationchecks.declared.RequestTemplates;
+import dev.ordeal.checker.OffendingRows;
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.results.record.RecordedExchange;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.record.Secrets;
+import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.Lists;
+import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.findings.ChosenViolation;
+import dev.ordeal.results.report.nodes.LogExcerpt;
+import dev.ordeal.results.report.nodes.NodeReport;
+import dev.ordeal.results.report.requests.RowTable;
+import dev.ordeal.results.report.requests.SerialColumns;
+import dev.ordeal.results.report.requests.SerialEpisode;
+import dev.ordeal.results.report.requests.ServiceCall;
+import dev.ordeal.results.report.summary.Cause;
+import dev.ordeal.results.report.summary.FindingCard;
+import dev.ordeal.results.report.summary.Story;
+import dev.ordeal.results.report.text.TextReport;
+import dev.ordeal.results.script.FindingScript;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// A violation as Markdown for a bug tracker, `finding.md`. Its reader needs neither Ordeal nor the other files of the run.
+final class BugReport {
+    private static final int MAX_TITLE = 140;
+    private static final int MAX_CALLS = 20;
+    private static final int MAX_FACTS = 30;
+
+    private final ReportedRun run;
+    private final FindingCard card;
+    private final List<String> paragraphs = new ArrayList<>();
+
+    private BugReport(ReportedRun run, FindingCard card) {
+        this.run = run;
+        this.card = card;
+    }
+
+    static String of(ReportedRun run, FindingCard card, RunFacts facts, RunDirectory directory) {
+        BugReport report = new BugReport(run, card);
+        String system = card.system().isEmpty() ? "" : card.system() + ": ";
+        report.paragraphs.add(
+                "# "
+                        + text(
+                                Descriptions.cut(
+                                        Secrets.KNOWN.masked(system + card.sentence()),
+                                        MAX_TITLE)));
+        report.addResult();
+        report.addCause();
+        // This must not reach the script, whose quotes it could change.
+        report.paragraphs.replaceAll(Secrets.KNOWN::withoutKnownValues);
+        report.addScript(facts, directory);
+        report.addVersions(facts, directory);
+        return String.join("\n\n", report.paragraphs) + "\n";
+    }
+
+    /// Secrets are masked first, because an escape within one would hide it.
+    private static String text(String text) {
+        return Markdown.text(Secrets.KNOWN.masked(text));
+    }
+
+    private static String sentence(String sentence) {
+        return Markdown.sentence(Secrets.KNOWN.masked(sentence));
+    }
+
+    private static List<String> masked(List<String> texts) {
+        return texts.stream().map(Secrets.KNOWN::masked).toList();
+    }
+
+    private void addBlock(String heading, List<String> lines) {
+        if (!lines.isEmpty()) {
+            paragraphs.add(heading);
+            paragraphs.add(Markdown.block("", masked(lines)));
+        }
+    }
+
+    private void addResult() {
+        ChosenViolation violation = run.violation().orElseThrow();
+        String check = "\"" + violation.finding.check() + "\"";
+        OffendingRows rows = violation.evidence().rows();
+        String expected =
+                rows == null
+                        ? "the check " + check + " holds."
+                        : rows.expected() + " in the check " + check + ".";
+        paragraphs.add(
+                "**Expected:** "
+                        + text(
+                                run.serialEpisode().isPresent()
+                                        ? "the same result as when the requests run undisturbed, one at a time."
+                                        : expected));
+        paragraphs.add("**Seen:** " + text(card.sentence()));
+        RowTable table = card.table();
+        if (table != null) {
+            paragraphs.add(
+                    Markdown.table(
+                            masked(table.columns()),
+                            table.rows().stream().map(BugReport::masked).toList()));
+            if (table.more() > 0) {
+                paragraphs.add("And " + table.more() + " more.");
+            }
+        }
+        if (run.hasReplicas()) {
+            addBlock(
+                    "The nodes recorded:",
+                    TextReport.rows(run, List.of(), Lists.first(violation.ownFacts(), MAX_FACTS)));
+        }
+        SerialColumns.allOf(run.judgement()).stream()
+                .limit(1)
+                .forEach(columns -> {
+                    paragraphs.add(text(columns.caption()));
+                    paragraphs.add(
+                            Markdown.table(
+                                    columns.heads(),
+                                    columns.rows().stream().map(BugReport::masked).toList()));
+                });
+        run.chosenLogs()
+                .ifPresent(logs -> {
+                    paragraphs.add(text(logs.caption()));
+                    paragraphs.add(
+                            Markdown.table(
+                                    logs.columns(),
+                                    logs.texts().stream().map(BugReport::masked).toList()));
+                });
+        List<String> reads =
+                run.calls().stream()
+                        .filter(call -> run.isFromClient(call) && call.is(RecordedExchange::isRead))
+                        .filter(call ->
+                                call.operation() >= 0
+                                        && FindingCard.evidence(run)
+                                                .operations()
+                                                .contains(call.operation()))
+                        .filter(call ->
+                                run.history().f(call.operation()).startsWith(Operation.OF_CHECK))
+                        .map(ServiceCall::request)
+                        .distinct()
+                        .toList();
+        addBlock("The check sent:", reads);
+    }
+
+    private void addCause() {
+        Cause cause = card.cause();
+        paragraphs.add(cause.claim().isEmpty() ? "## What happened" : "## Cause");
+        if (!cause.claim().isEmpty()) {
+            paragraphs.add(sentence(cause.claim()));
+        }
+        if (!cause.basis().isEmpty()) {
+            paragraphs.add(text(cause.basis()));
+        }
+        cause.observations().forEach(observation -> paragraphs.add(sentence(observation)));
+        paragraphs.add(text(cause.lead()));
+        if (!cause.faults().isEmpty()) {
+            paragraphs.add(
+                    cause.faults().stream()
+                            .map(fault -> "- " + text(fault))
+                            .collect(Collectors.joining("\n")));
+        }
+        run.requestLanes()
+                .ifPresentOrElse(
+                        lanes ->
+                                addBlock(
+                                        "The calls, in the order of time:", lanes.lines(MAX_CALLS)),
+                        () ->
+                                addBlock(
+                                        "In the order of time:",
+                                        run.telling().map(Story::course).orElse(List.of())));
+        addBlock("Logged at that time:", cause.logs());
+        run.nodeReport()
+                .ifPresent(nodes -> {
+                    addBlock("## " + NodeReport.HEADING, nodes.stateLines());
+                    addBlock("## " + LogExcerpt.HEADING, nodes.excerpt().lines());
+                });
+    }
+
+    private void addScript(RunFacts facts, RunDirectory directory) {
+        RequestTemplates templates =
+                StoredJson.find(directory.requestTemplates(), RequestTemplates.class).orElse(null);
+        List<Operation> culprits =
+                run.suspects().stream()
+                        .distinct()
+                        .sorted(Comparator.comparingInt(Operation::index))
+                        .toList();
+        if (templates == null || templates.operations().isEmpty() || culprits.isEmpty()) {
+            return;
+        }
+        boolean isRace =
+                culprits.size() == 2
+                        && run.overlap(culprits.getFirst(), culprits.getLast())
+                        && (run.isRace() || run.serialEpisode().isEmpty());
+        FindingScript.Script script =
+                FindingScript.of(
+                        templates,
+                        run.history(),
+                        facts.clients(),
+                        new FindingScript.Case(
+                                culprits,
+                                isRace,
+                                FindingCard.evidence(run).operations().stream()
+                                        .map(run.history()::operation)
+                                        .toList(),
+                                run.serialEpisode().map(SerialEpisode::anomaly).orElse(null)));
+        paragraphs.add("## To reproduce it");
+        if (script.lines().isEmpty()) {
+            paragraphs.add(text("There is no script, because " + script.obstacle() + "."));
+            return;
+        }
+        paragraphs.add(
+                "Run this script with `sh`, against a system whose data you can spare. It needs `curl` and `jq`, the address in `BASE`,"
+                        + " and any other variables that its first lines name."
+                        + (isRace
+                                ? " It sends the two requests one after the other, and then at once, up to `ATTEMPTS` times."
+                                : "")
+                        + (run.isRace() || card.cause().faults().isEmpty()
+                                ? ""
+                                : " It injects no fault: cause the one above yourself."));
+        paragraphs.add(Markdown.block("sh", script.lines()));
+    }
+
+    private void addVersions(RunFacts facts, RunDirectory directory) {
+        paragraphs.add("## Versions");
+        List<String> versions = new ArrayList<>();
+        directory
+                .versions()
+                .forEach((name, version) -> versions.add("- " + text(name + ": " + version)));
+        versions.add(
+                facts.isInVirtualTime()
+                        ? "- The programs ran unchanged, with a simulated clock, network and disk."
+                        : "- Cluster: " + text(RunFacts.clusterWord(facts.cluster())));
+        paragraphs.add(String.join("\n", versions));
+    }
+}

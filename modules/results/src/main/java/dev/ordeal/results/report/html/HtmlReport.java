@@ -1,0 +1,150 @@
+package dev.ordeal.results.report.html;
+
+import static dev.ordeal.results.page.HtmlPage.escape;
+
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.commit.NodeStreams;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.results.page.Breadcrumbs;
+import dev.ordeal.results.page.HtmlPage;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.ReportSection;
+import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.findings.Findings;
+import dev.ordeal.results.report.summary.FindingCard;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The report as one HTML page that needs no network and stays below 5 MB for any length of history.
+public final class HtmlReport {
+    private HtmlReport() {}
+
+    /// The whole page.
+    ///
+    /// @param facts null if only a history was judged, and nothing is known about its run
+    public static String of(
+            @Nullable RunFacts facts,
+            History history,
+            List<NodeStreams> nodes,
+            Judgement judgement) {
+        return of(new ReportedRun(facts, history, nodes, judgement));
+    }
+
+    /// A page that stands alone, without links to other files.
+    public static String of(ReportedRun run) {
+        return page(run, "", "");
+    }
+
+    /// The page for the directory of the run, with links to the files that are there.
+    public static String in(RunDirectory directory, ReportedRun run) {
+        String crumbs =
+                directory.results().isPresent() ? Breadcrumbs.of(directory.report()).html() : "";
+        return page(run, crumbs, FileLinks.html(run, directory));
+    }
+
+    private static String page(ReportedRun run, String crumbs, String files) {
+        List<ReportSection> sections = new ArrayList<>();
+        Map<String, Object> data = new LinkedHashMap<>();
+        for (ReportSection section : ReportSections.all()) {
+            Optional<?> shown = section.data(run);
+            shown.ifPresent(any -> sections.add(section));
+            if (shown.isPresent() && data.put(section.name(), shown.get()) != null) {
+                throw new IllegalArgumentException(
+                        "two sections of the report are named " + section.name());
+            }
+        }
+        Verdict verdict = run.judgement().verdict();
+        String system = run.facts().map(RunFacts::system).orElse("");
+        String name =
+                run.isApplication()
+                        ? system
+                        : run.facts().map(RunFacts::workload).orElse("history");
+        String size = Plural.of(run.history().size(), "operation");
+        String heading =
+                run.facts()
+                        .map(facts -> heading(facts, duration(run, facts)))
+                        .orElse("a history of " + size);
+        List<String> scripts = new ArrayList<>(List.of(resource("report.js")));
+        sections.forEach(section -> scripts.add(drawing(section)));
+        scripts.add("page.drawSections();");
+        Map<String, String> parts =
+                new HashMap<>(
+                        Map.of(
+                                "TITLE", escape(verdict.label() + ": " + name + " · Ordeal"),
+                                "HEADING", escape(heading),
+                                "STATE", verdict.label(),
+                                "SIGN", Findings.sign(verdict),
+                                "WORD", verdict.label(),
+                                "SYSTEM", escape(system),
+                                "SENTENCE", escape(FindingCard.sentence(run)),
+                                "TEXT", escape(run.text()),
+                                "SECTIONS", elements(sections)));
+        PageData.Content content = PageData.of(run, data);
+        parts.putAll(Map.of("CRUMBS", crumbs, "FILES", files, "OPERATIONS", content.packed()));
+        return HtmlPage.of(resource("report.html"), parts, content.json(), scripts);
+    }
+
+    /// The episodes of an application, and its waits for late work, take longer than its plan says.
+    private static String duration(ReportedRun run, RunFacts facts) {
+        return run.isApplication()
+                ? Descriptions.span(run.history().endNanos())
+                : Descriptions.chosen(facts.timeNanos());
+    }
+
+    public static String heading(RunFacts facts) {
+        return heading(facts, Descriptions.chosen(facts.timeNanos()));
+    }
+
+    private static String heading(RunFacts facts, String duration) {
+        List<String> kinds = facts.faultKinds().stream().sorted().toList();
+        return "%s on %s (%s), %s faults, %s"
+                .formatted(
+                        facts.workload(),
+                        Plural.of(facts.nodes(), "node"),
+                        RunFacts.clusterWord(facts.cluster()),
+                        kinds.isEmpty() ? "no" : String.join(", ", kinds),
+                        duration);
+    }
+
+    /// Makes an element for each section. Sections over time are together, with one toolbar.
+    private static String elements(List<ReportSection> sections) {
+        String panel =
+                "<div class=\"panel\" id=\"%s\"><div class=\"head\"><h3>%s</h3></div><div class=\"body\"></div></div>\n";
+        String section = "<section id=\"%s\"><h2>%s</h2><div class=\"body\"></div></section>\n";
+        StringBuilder panels = new StringBuilder();
+        StringBuilder elements = new StringBuilder();
+        for (ReportSection each : sections) {
+            if (each.overTime() && panels.isEmpty()) {
+                elements.append(resource("timeline.html"));
+            }
+            String form = each.overTime() ? panel : section;
+            (each.overTime() ? panels : elements)
+                    .append(form.formatted(escape(each.name()), escape(each.heading())));
+        }
+        return elements.toString().replace("@PANELS@", panels);
+    }
+
+    /// Each script has its own element, so that a mistake in one does not affect the others.
+    private static String drawing(ReportSection section) {
+        String script = section.script().strip();
+        if (script.toLowerCase(Locale.ROOT).contains("</script") || script.contains("<!--")) {
+            throw new IllegalArgumentException(
+                    "the script of the section " + section.name() + " would end its element");
+        }
+        return "\"use strict\";\npage.section(\"%s\", %s);".formatted(section.name(), script);
+    }
+
+    static String resource(String name) {
+        return HtmlPage.resource(HtmlReport.class, name);
+    }
+}

@@ -1,0 +1,390 @@
+package dev.ordeal.results.report.nodes;
+
+import static dev.ordeal.results.report.Descriptions.count;
+import static dev.ordeal.results.report.Descriptions.cut;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.ordeal.checker.commit.NodeFact;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.results.record.RecordedExchange;
+import dev.ordeal.results.record.RecordedLogs;
+import dev.ordeal.results.record.RecordedMessage;
+import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.findings.ChosenViolation;
+import dev.ordeal.results.report.findings.Findings;
+import dev.ordeal.results.report.timeline.Timeline;
+import dev.ordeal.results.trace.Span;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// All that happened in a run as one list: faults, messages, log lines, disk calls and the nodes' own records. The page adds the operations.
+/// Of a long run it has the rows that are nearest to the evidence.
+///
+/// @param leftOut a sentence for each kind of row of which some are missing
+public record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
+    private static final String CLIENTS = "clients";
+    private static final Pattern CLIENT = Pattern.compile("ordeal|program-\\d+");
+
+    /// The record has a dot for each binary byte.
+    private static final Pattern BINARY = Pattern.compile("\\.{4,}");
+
+    private static final int EVIDENCE_MESSAGES = 60;
+    private static final int MAX_TEXT = 600;
+    private static final int MAX_REQUEST = 400;
+    private static final String NOISE = "noise";
+    private static final long LATE_NANOS = 20_000_000;
+
+    /// @param to the receiver of a message; otherwise empty
+    /// @param trouble why a message did not simply arrive
+    /// @param operation the index of the operation that it serves, if that is known
+    /// @param evidence whether it is about the first violation
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    record Row(
+            long at,
+            String kind,
+            String node,
+            String to,
+            String text,
+            String trouble,
+            @Nullable Integer operation,
+            boolean evidence) {
+        Row {
+            text = cut(text, MAX_TEXT);
+        }
+
+        Row(long at, String kind, String node, String text, boolean evidence) {
+            this(at, kind, node, "", text, "", null, evidence);
+        }
+
+        /// An upper bound of its size in the page, where a character may become an escape sequence.
+        int bytes() {
+            return 130
+                    + (node + to + text + trouble)
+                            .chars()
+                            .map(each ->
+                                    each < ' ' || each > '~' || "<\"\\".indexOf(each) >= 0 ? 7 : 1)
+                            .sum();
+        }
+    }
+
+    public static TimelineRows of(ReportedRun run) {
+        Set<String> nodes = new TreeSet<>(run.messages().nodes());
+        run.lives.forEach(life -> nodes.add(life.node()));
+        run.logLines().lines().forEach(line -> nodes.add(line.node()));
+        TimelineRows all =
+                new TimelineRows(List.copyOf(nodes), new ArrayList<>(), new ArrayList<>());
+        NavigableSet<Long> moments = run.moments;
+        all.add(faults(run), 200_000, moments, "fault event", "history.jsonl");
+        all.add(states(run), 200_000, moments, "node event", "nodes/*/events.jsonl");
+        all.add(
+                Stream.concat(messages(run), exchanges(run)),
+                1_200_000,
+                moments,
+                "message",
+                "nodes/messages.jsonl");
+        all.add(logs(run), 600_000, moments, "log line", "nodes/*/node.log");
+        all.add(disks(run), 200_000, moments, "disk call", "nodes/*/disk.jsonl");
+        all.rows.sort(Comparator.comparingLong(Row::at));
+        all.noteGaps(run);
+        return all;
+    }
+
+    private void add(
+            Stream<Row> ofKind,
+            int maxBytes,
+            NavigableSet<Long> moments,
+            String noun,
+            String file) {
+        List<Row> ranked =
+                ofKind.sorted(
+                                Comparator.comparingLong(row ->
+                                        row.evidence ? -1 : RecordedLogs.distance(moments, row.at)))
+                        .toList();
+        int kept = 0;
+        for (int bytes = 0; kept < ranked.size() && bytes < maxBytes; kept++) {
+            bytes += ranked.get(kept).bytes();
+        }
+        rows.addAll(ranked.subList(0, kept));
+        if (kept < ranked.size()) {
+            leftOut.add(
+                    "This page leaves out %s of %s, those furthest from the evidence or the faults: see %s."
+                            .formatted(
+                                    count(ranked.size() - kept),
+                                    Plural.of(ranked.size(), noun),
+                                    file));
+        }
+    }
+
+    private void noteGaps(ReportedRun run) {
+        if (run.messages().gap() >= 0 || run.traces().leftOut() > 0) {
+            leftOut.add(
+                    "The record itself lacks the messages from the middle of this long run, so shrink it.");
+        }
+        if (!run.logLines().isComplete()) {
+            leftOut.add(
+                    "Long logs were read only near the evidence or the faults: see nodes/*/node.log.");
+        }
+        if (run.disks().leftOut() > 0) {
+            leftOut.add(
+                    "The record lacks %s."
+                            .formatted(Plural.of(run.disks().leftOut(), "early disk call")));
+        }
+        if (run.facts().isPresent() && run.violation().isEmpty()) {
+            leftOut.add("Messages and disk calls are shown only for a violation.");
+        }
+    }
+
+    /// Whether an interval overlaps the time of the evidence.
+    private static boolean isMeanwhile(ReportedRun run, long fromNanos, long toNanos) {
+        return run.violation()
+                .filter(violation ->
+                        fromNanos <= violation.atNanos && toNanos >= violation.sinceNanos())
+                .isPresent();
+    }
+
+    private static Stream<Row> faults(ReportedRun run) {
+        // The list has the operations of each violated check, and not only of the one that was
+        // visible first.
+        long lastEvidenceNanos =
+                run.judgement().violated().stream()
+                        .mapToLong(finding -> run.visible(Findings.evidence(finding).getFirst()))
+                        .max()
+                        .orElse(Long.MIN_VALUE);
+        List<Row> rows = new ArrayList<>();
+        for (Timeline.Strike strike : run.timeline.strikes()) {
+            boolean evidence = strike.skipped() == null && strike.fromNanos() <= lastEvidenceNanos;
+            String probes =
+                    Objects.requireNonNullElse(
+                            strike.skipped(), String.join("; ", strike.evidence()));
+            String effect = strike.effect() + (probes.isEmpty() ? "" : ": " + probes);
+            rows.add(
+                    new Row(
+                            strike.fromNanos(),
+                            "fault",
+                            "",
+                            strike.begins() + " (" + effect + ")",
+                            evidence));
+            if (strike.skipped() == null) {
+                rows.add(new Row(strike.toNanos(), "fault", "", strike.ends(), evidence));
+            }
+        }
+        run.history()
+                .nemesis(NemesisEvent.MessagePlanned.class)
+                .forEach(planned ->
+                        rows.add(
+                                new Row(
+                                        planned.timeNanos(),
+                                        "fault",
+                                        "",
+                                        planned.message() + ": " + planned.sentence(),
+                                        true)));
+        return rows.stream();
+    }
+
+    private static Stream<Row> states(ReportedRun run) {
+        List<Row> rows = new ArrayList<>();
+        run.timeline
+                .failures()
+                .forEach(failure ->
+                        rows.add(
+                                new Row(
+                                        failure.atNanos(),
+                                        "node",
+                                        failure.node(),
+                                        failure.words(),
+                                        failure.excuse().isEmpty())));
+        run.lives.stream()
+                .flatMap(life -> life.events().stream())
+                .forEach(event ->
+                        rows.add(
+                                new Row(
+                                        event.atNanos(),
+                                        "node",
+                                        event.node(),
+                                        event.text(),
+                                        isMeanwhile(run, event.atNanos(), event.atNanos()))));
+        for (Timeline.Leader seen : run.timeline.leaders()) {
+            if (run.lives.isEmpty() && seen.leader() != null) {
+                rows.add(
+                        new Row(
+                                seen.atNanos(),
+                                "node",
+                                seen.leader(),
+                                "is seen to lead",
+                                isMeanwhile(run, seen.atNanos(), Long.MAX_VALUE)));
+            }
+        }
+        return rows.stream();
+    }
+
+    private static Stream<Row> messages(ReportedRun run) {
+        Set<String> nodes = MessageDiagram.nodes(run.messages());
+        boolean isTraced = run.requestLanes().isPresent();
+        Set<RecordedMessage> chosen = new HashSet<>();
+        Optional<ChosenViolation> located =
+                run.violation().filter(violation -> violation.hasMoment);
+        List<LateArrival> late =
+                located.map(violation -> LateArrival.before(violation, run.messages()))
+                        .orElse(List.of());
+        located.ifPresent(violation ->
+                chosen.addAll(
+                        new MessageChoice(
+                                        run.messages().all(),
+                                        nodes,
+                                        run.facts().orElseThrow().timeoutNanos(),
+                                        EVIDENCE_MESSAGES)
+                                .around(violation, late)));
+        List<RecordedMessage> ofLate = LateArrival.messagesOf(late);
+        Stream<Row> sent =
+                run.messages().all().stream()
+                        .filter(message ->
+                                message.trouble() != null
+                                        || ofLate.contains(message)
+                                        || !run.traces().covers(message))
+                        .map(message ->
+                                new Row(
+                                        message.sentNanos(),
+                                        "message",
+                                        machine(message.from()),
+                                        machine(message.to()),
+                                        text(message),
+                                        trouble(message, late),
+                                        null,
+                                        ofLate.contains(message)
+                                                || (!isTraced && chosen.contains(message))));
+        return Stream.concat(
+                sent, late.stream().filter(LateArrival::hasArrived).map(TimelineRows::arrival));
+    }
+
+    private static Row arrival(LateArrival late) {
+        RecordedMessage message = late.message();
+        return new Row(
+                message.arrivalOrNever(),
+                "message",
+                message.from(),
+                message.to(),
+                text(message),
+                late.sentence(),
+                null,
+                true);
+    }
+
+    /// With an ellipsis in place of binary bytes.
+    public static String text(RecordedMessage message) {
+        return BINARY.matcher(MessageDiagram.text(message)).replaceAll("…");
+    }
+
+    private static String trouble(RecordedMessage message, List<LateArrival> late) {
+        String remark = message.trouble() == null ? LateArrival.remarkOn(message, late) : "";
+        return remark.isEmpty() ? trouble(message) : remark;
+    }
+
+    /// A decoded request and its response stand for their messages.
+    private static Stream<Row> exchanges(ReportedRun run) {
+        Set<Integer> evidence =
+                run.violation().stream()
+                        .flatMap(violation -> violation.operations.stream())
+                        .map(Operation::index)
+                        .collect(Collectors.toSet());
+        List<Row> rows = new ArrayList<>();
+        for (Span span : run.traces().all()) {
+            RecordedExchange exchange = span.exchange();
+            String kind = exchange.isNoise() ? NOISE : "message";
+            String from = machine(exchange.from());
+            String guess =
+                    span.isGuess() && span.operation() >= 0
+                            ? " (probably for #" + span.operation() + ")"
+                            : "";
+            Integer operation = span.operation() < 0 ? null : span.operation();
+            boolean isEvidence = !exchange.isNoise() && evidence.contains(span.operation());
+            rows.add(
+                    new Row(
+                            exchange.sentNanos(),
+                            kind,
+                            from,
+                            exchange.to(),
+                            exchange.brief(MAX_REQUEST) + guess,
+                            exchange.response() == null ? "no response" : "",
+                            operation,
+                            isEvidence));
+            Long answered = exchange.answeredNanos();
+            if (answered != null) {
+                rows.add(
+                        new Row(
+                                answered,
+                                kind,
+                                exchange.to(),
+                                from,
+                                exchange.briefResponse(MAX_REQUEST),
+                                exchange.receivedNanos() == null ? "never read" : "",
+                                operation,
+                                isEvidence));
+            }
+        }
+        return rows.stream();
+    }
+
+    private static String machine(String name) {
+        return CLIENT.matcher(name).matches() ? CLIENTS : name;
+    }
+
+    static String trouble(RecordedMessage message) {
+        String trouble = MessageDiagram.trouble(message);
+        Long arrived = message.arrivedNanos();
+        return trouble.isEmpty() && arrived != null && arrived - message.sentNanos() > LATE_NANOS
+                ? "arrived at " + Descriptions.at(arrived)
+                : trouble;
+    }
+
+    private static Stream<Row> logs(ReportedRun run) {
+        Set<NodeFact> quoted =
+                new HashSet<>(
+                        run.violation().map(violation -> violation.nodeFacts).orElse(List.of()));
+        return run.logLines().lines().stream()
+                .map(line ->
+                        new Row(
+                                line.atNanos(),
+                                "log",
+                                line.node(),
+                                line.text(),
+                                quoted.contains(
+                                        NodeFact.logLine(
+                                                line.node(), line.text().replace("\t", "    ")))));
+    }
+
+    private static Stream<Row> disks(ReportedRun run) {
+        boolean losesPower =
+                run.timeline.strikes().stream().anyMatch(strike -> strike.kind().equals("power"));
+        List<Operation> operations =
+                run.violation()
+                        .filter(violation -> losesPower)
+                        .map(ChosenViolation::lastOperations)
+                        .orElse(List.of());
+        return run.disks().calls().stream()
+                .map(call ->
+                        new Row(
+                                call.atNanos(),
+                                "disk",
+                                call.node(),
+                                call.name() + " " + call.file(),
+                                operations.stream()
+                                        .anyMatch(operation ->
+                                                call.atNanos() >= operation.invokedNanos()
+                                                        && call.atNanos()
+                                                                <= run.endOf(operation))));
+    }
+}

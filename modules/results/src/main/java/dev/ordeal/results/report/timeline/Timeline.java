@@ -1,0 +1,393 @@
+package dev.ordeal.results.report.timeline;
+
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.NemesisEvent.FaultRef;
+import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.reach.Goal;
+import dev.ordeal.checker.reach.StrikeImpact;
+import dev.ordeal.checker.reach.StrikeRecord;
+import dev.ordeal.results.record.LegacyText;
+import dev.ordeal.results.report.Lists;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The faults, leaders and phases of a run over time, from the nemesis events of its history. Events of other tools are left out.
+public record Timeline(
+        List<Strike> strikes,
+        List<Phase> phases,
+        List<Leader> leaders,
+        List<Failure> failures,
+        long endNanos) {
+    /// With more links than this, they are not named individually.
+    private static final int MAX_LINKS = 4;
+
+    private static final int MAX_PROBES = 8;
+
+    /// One planned fault, from the moment it began until it was lifted.
+    ///
+    /// @param trigger the event for which it waited, such as `after "fsync wal"`; empty if it came at a time
+    /// @param inForceNanos when it had certainly hit its nodes, which may have worked until then
+    /// @param toNanos the end of the history if it was never lifted
+    /// @param targets the nodes at which it was aimed: of a partition, those that lost the most links. Empty if it concerns all
+    /// @param clock null unless it is a clock fault
+    /// @param where in words: which links were cut, which nodes were killed
+    /// @param effective the result of the probe; null if there was none
+    /// @param evidence the text of the first probes
+    /// @param skipped why it was not struck; null if it was
+    public record Strike(
+            int id,
+            String fault,
+            @JsonIgnore String kind,
+            @JsonIgnore String variant,
+            @JsonIgnore String trigger,
+            @JsonProperty("from") long fromNanos,
+            @JsonIgnore long inForceNanos,
+            @JsonProperty("to") long toNanos,
+            List<String> nodes,
+            @JsonIgnore Set<String> targets,
+            @JsonIgnore StrikeImpact.@Nullable ClockError clock,
+            String where,
+            @Nullable Boolean effective,
+            List<String> evidence,
+            @Nullable String skipped) {
+        public boolean hits(String node, String kindOfFault) {
+            return skipped == null && nodes.contains(node) && kind.equals(kindOfFault);
+        }
+
+        /// Its fault without the trigger.
+        String name() {
+            return fault.replace(trigger, "").strip();
+        }
+
+        /// `web was killed, before "call LPUSH jobs"`
+        public String inWords() {
+            return FaultWords.past(this)
+                    + (trigger.isEmpty() ? "" : ", " + triggerEvent().inWords());
+        }
+
+        public TriggerEvent triggerEvent() {
+            return TriggerEvent.parse(trigger);
+        }
+
+        public long lastedNanos() {
+            return toNanos - fromNanos;
+        }
+
+        public boolean takesDown() {
+            return List.of("kill", "power", "stop", "file").contains(kind);
+        }
+
+        /// Whether one end of a connection does not learn that the other is gone.
+        public boolean dropsSilently() {
+            return variant.startsWith("silent") || variant.startsWith("forget");
+        }
+
+        /// Whether it only delays one request, so that another one can overtake it.
+        @JsonIgnore
+        public boolean isDelayOfOneCall() {
+            return kind.equals("hold") || kind.equals("starve");
+        }
+
+        public String begins() {
+            return "strike %s, %s%s".formatted(id, fault, where.isEmpty() ? "" : ": " + where);
+        }
+
+        public String ends() {
+            return "strike %s, %s, is healed".formatted(id, fault);
+        }
+
+        @JsonProperty
+        public String effect() {
+            String probed =
+                    effective == null ? "not probed" : effective ? "took effect" : "no effect";
+            return skipped == null ? probed : "skipped";
+        }
+    }
+
+    /// From the crash of a node until it was ready again.
+    public record Outage(long fromNanos, long toNanos) {}
+
+    public record Phase(String name, long fromNanos, long toNanos) {}
+
+    /// @param leader null if none was seen
+    public record Leader(@Nullable String leader, long term, long atNanos) {
+        private static Leader of(NemesisEvent.LeaderSeen event) {
+            return new Leader(event.leader(), event.term(), event.timeNanos());
+        }
+    }
+
+    /// A node that ended by itself, or wrote a failure to its log.
+    ///
+    /// @param excuse why it is no finding; empty: it is one
+    public record Failure(String node, String sentence, String excuse, long atNanos) {
+        private static Failure of(NemesisEvent.NodeFailed event) {
+            return new Failure(event.node(), event.sentence(), event.excuse(), event.timeNanos());
+        }
+
+        public String words() {
+            return excuse.isEmpty() ? sentence : sentence + " (" + excuse + ")";
+        }
+    }
+
+    public static Timeline of(History history) {
+        long end = history.endNanos();
+        // The first event of each strike names it. Some events do not name their strike.
+        Map<FaultRef, List<NemesisEvent>> strikes =
+                new TreeMap<>(Comparator.comparingInt(FaultRef::id));
+        for (NemesisEvent event : history.nemesis()) {
+            FaultRef fault = event.fault();
+            if (fault != null && fault.id() != FaultRef.NO_ID) {
+                strikes.computeIfAbsent(fault, unused -> new ArrayList<>()).add(event);
+            }
+        }
+        List<NemesisEvent.PhaseEntered> phases =
+                history.nemesis(NemesisEvent.PhaseEntered.class).toList();
+        List<Phase> spans = new ArrayList<>();
+        for (int i = 0; i < phases.size(); i++) {
+            long to = i + 1 < phases.size() ? phases.get(i + 1).timeNanos() : end;
+            spans.add(new Phase(phases.get(i).phase().toString(), phases.get(i).timeNanos(), to));
+        }
+        spans.removeIf(phase -> phase.name().equals(RunPhase.END.toString()));
+        Map<Integer, StrikeRecord> records = new HashMap<>();
+        StrikeRecord.allIn(history.nemesis()).forEach(it -> records.put(it.fault().id(), it));
+        boolean recordsAims = Goal.in(history).isPresent();
+        List<Strike> struck = new ArrayList<>();
+        strikes.forEach((fault, events) ->
+                struck.add(
+                        strike(
+                                asStruck(
+                                        LegacyText.completed(fault),
+                                        records.get(fault.id()),
+                                        recordsAims),
+                                events,
+                                records.get(fault.id()),
+                                end)));
+        // A late strike may follow later ones.
+        struck.sort(Comparator.comparingLong(Strike::fromNanos));
+        return new Timeline(
+                struck,
+                spans,
+                history.nemesis(NemesisEvent.LeaderSeen.class).map(Leader::of).toList(),
+                history.nemesis(NemesisEvent.NodeFailed.class).map(Failure::of).toList(),
+                end);
+    }
+
+    /// The strikes that were not skipped.
+    public List<Strike> struck() {
+        return strikes.stream().filter(strike -> strike.skipped() == null).toList();
+    }
+
+    /// The outages of a node in the order of time. A strike may take its nodes down one after the other.
+    public List<Outage> outages(History history, String node) {
+        Set<Integer> fatal =
+                strikes.stream()
+                        .filter(Strike::takesDown)
+                        .map(Strike::id)
+                        .collect(Collectors.toSet());
+        List<Outage> outages = new ArrayList<>();
+        for (NemesisEvent event : history.nemesis()) {
+            if (event instanceof NemesisEvent.FaultInjected injected
+                    && fatal.contains(injected.fault().id())
+                    && injected.nodes().contains(node)) {
+                outages.add(new Outage(event.timeNanos(), endNanos));
+            } else if (event instanceof NemesisEvent.FaultLifted lifted
+                    && fatal.contains(lifted.fault().id())
+                    && lifted.nodes().contains(node)
+                    && !outages.isEmpty()) {
+                outages.add(new Outage(outages.removeLast().fromNanos, event.timeNanos()));
+            }
+        }
+        return outages;
+    }
+
+    /// The phase with load; the whole history if it has no phases.
+    public Phase load() {
+        String name = RunPhase.LOAD.toString();
+        return phases.stream()
+                .filter(phase -> phase.name().equals(name))
+                .findFirst()
+                .orElseGet(() -> new Phase(name, 0, endNanos));
+    }
+
+    /// The successful operations per second of the phase with load, to one decimal place.
+    public double okPerSecond(History history) {
+        Phase load = load();
+        long ok =
+                IntStream.range(0, history.size())
+                        .filter(i -> history.outcome(i) == Outcome.OK)
+                        .mapToLong(history::invokedNanos)
+                        .filter(at -> at >= load.fromNanos() && at < load.toNanos())
+                        .count();
+        return Math.round(ok * 1e10 / Math.max(1, load.toNanos() - load.fromNanos())) / 10.0;
+    }
+
+    private static Strike strike(
+            FaultRef fault, List<NemesisEvent> events, @Nullable StrikeRecord record, long end) {
+        // A node that has reached a trigger is held until the fault is in force.
+        long from =
+                record == null || !fault.trigger().isEmpty()
+                        ? events.getFirst().timeNanos()
+                        : record.beganNanos();
+        long to = end;
+
+        Set<String> nodes = new TreeSet<>();
+        List<String> evidence = new ArrayList<>();
+        String cut = "";
+        String impaired = "";
+        Boolean effective = null;
+        String skipped = null;
+        for (NemesisEvent event : events) {
+            switch (event) {
+                case NemesisEvent.FaultInjected it -> {
+                    nodes.addAll(it.nodes());
+                    cut = partition(it.cut());
+                    impaired = words(it.impaired());
+                }
+                case NemesisEvent.FaultProbed it -> {
+                    effective = it.effective() || Boolean.TRUE.equals(effective);
+                    evidence.add(it.evidence());
+                }
+                case NemesisEvent.FaultLifted it -> {
+                    to = it.timeNanos();
+                    nodes.addAll(it.nodes());
+                }
+                case NemesisEvent.LiftProbed it ->
+                        evidence.add(
+                                it.evidence().isEmpty() ? "" : "after healing: " + it.evidence());
+                case NemesisEvent.FaultSkipped it -> {
+                    to = it.timeNanos();
+                    skipped = it.reason().isEmpty() ? "no reason given" : it.reason();
+                }
+                default -> {}
+            }
+        }
+        evidence.removeIf(String::isEmpty);
+        String hit = cut.isEmpty() ? String.join(", ", nodes) : cut;
+        if (fault.kind().equals("swizzle")) {
+            // The order of its steps is what matters.
+            hit =
+                    String.join(", ", evidence)
+                            .replaceFirst(", after healing: ", "; then ")
+                            .replace("after healing: ", "");
+        }
+        if (record != null && record.impact().clock() != null) {
+            evidence.addFirst(record.impact().clock().sentence());
+        }
+        return new Strike(
+                fault.id(),
+                fault.fault(),
+                fault.kind(),
+                fault.variant(),
+                fault.trigger(),
+                from,
+                record == null ? from : record.inForceNanos(),
+                Math.max(from, to),
+                List.copyOf(nodes),
+                record == null ? Set.of() : targets(record),
+                record == null ? null : record.impact().clock(),
+                hit.isEmpty() ? impaired : hit,
+                effective,
+                Lists.first(evidence, MAX_PROBES),
+                skipped);
+    }
+
+    /// A fault of the leader may hit another node, if it waits for a moment or its plan fixes the node. Then it is named
+    /// like the variant that hits any one node.
+    ///
+    /// @param recordsAims false for earlier releases, which did not record whether a strike hit the leader
+    private static FaultRef asStruck(
+            FaultRef planned, @Nullable StrikeRecord record, boolean recordsAims) {
+        if (record == null
+                || record.hitLeader()
+                || (record.leader() == null && !recordsAims)
+                || !planned.variant().matches("leader(-.*)?")) {
+            return planned;
+        }
+        String variant =
+                planned.variant().equals("leader")
+                        ? "one"
+                        : planned.variant().replace("leader-", "");
+        return new FaultRef(
+                planned.id(),
+                planned.kind(),
+                planned.fault()
+                        .replace(
+                                planned.kind() + " " + planned.variant(),
+                                planned.kind() + " " + variant),
+                variant,
+                planned.trigger());
+    }
+
+    private static Set<String> targets(StrikeRecord record) {
+        if (record.fault().kind().equals("membership")) {
+            return Set.of();
+        }
+        if (record.links().isEmpty()) {
+            return Set.copyOf(record.nodes());
+        }
+        Map<String, Long> links =
+                record.links().stream()
+                        .flatMap(link -> Stream.of(link.from(), link.to()))
+                        .collect(Collectors.groupingBy(node -> node, Collectors.counting()));
+        long most = Collections.max(links.values());
+        return links.keySet().stream()
+                .filter(node -> links.getOrDefault(node, 0L) == most)
+                .collect(Collectors.toSet());
+    }
+
+    /// Describes a set of cut links.
+    static String partition(Collection<NemesisEvent.Direction> links) {
+        Map<String, Set<String>> to = new TreeMap<>();
+        for (NemesisEvent.Direction link : links) {
+            to.computeIfAbsent(link.from(), n -> new TreeSet<>()).add(link.to());
+        }
+        if (to.isEmpty()) {
+            return "";
+        }
+        Set<String> others = to.values().iterator().next();
+        Set<String> ones = new TreeSet<>(to.keySet());
+        ones.removeIf(node -> !others.equals(to.get(node)));
+        if (ones.equals(to.keySet())) {
+            return "nothing from " + join(ones) + " reaches " + join(others);
+        }
+        Map<String, Set<String>> twoSides = new TreeMap<>();
+        ones.forEach(node -> twoSides.put(node, others));
+        others.forEach(node -> twoSides.put(node, ones));
+        if (to.equals(twoSides)) {
+            boolean first = ones.size() <= others.size();
+            return join(first ? ones : others) + " | " + join(first ? others : ones);
+        }
+        return to.entrySet().stream()
+                .map(e -> e.getKey() + " cut off from " + join(e.getValue()))
+                .collect(joining("; "));
+    }
+
+    private static String join(Set<String> nodes) {
+        return String.join(" ", nodes);
+    }
+
+    /// The links that are impaired.
+    private static String words(List<NemesisEvent.Direction> links) {
+        return links.size() > MAX_LINKS
+                ? links.size() + " links"
+                : links.stream().map(link -> link.from() + "→" + link.to()).collect(joining(", "));
+    }
+}

@@ -1,0 +1,208 @@
+package dev.ordeal.results.site;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.ordeal.results.night.Night;
+import dev.ordeal.results.night.Sightings;
+import dev.ordeal.results.night.Signatures;
+import dev.ordeal.results.page.RawFiles;
+import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.RecordException;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.results.report.files.RunSummary;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The site of a results folder: `index.html` for people, and `runs.jsonl` with a line for each run, so that one more run does not
+/// read all others.
+///
+/// The run folders are the truth, and `runs.jsonl` only remembers them. A run that has no line is read, and a line whose run was
+/// deleted is dropped. So a folder may be copied, deleted or edited by other means, and `runs.jsonl` may be deleted.
+public record ResultsSite(Path results) {
+    /// A file lock excludes other processes, but not the threads of this one.
+    private static final Object THREADS = new Object();
+
+    /// The first characters of our page, so that a page of somebody else is never replaced.
+    private static final String OURS = "<!doctype html>\n<!-- Ordeal: all runs";
+
+    public static boolean exists(Path results) {
+        return Files.exists(new ResultsSite(results).list());
+    }
+
+    /// Brings the sites of the results folders of these runs up to date, after the runs were judged.
+    ///
+    /// @throws RecordException if a folder cannot be written to
+    public static void update(Collection<RunDirectory> judged) {
+        Map<Path, Set<String>> names = new LinkedHashMap<>();
+        for (RunDirectory run : judged) {
+            String name = run.path().getFileName().toString();
+            run.results()
+                    .ifPresent(it -> names.computeIfAbsent(it, key -> new HashSet<>()).add(name));
+        }
+        names.forEach((results, changed) -> new ResultsSite(results).refresh(changed));
+    }
+
+    /// The path of a run's report in its results directory.
+    public static String reportOf(RunDirectory run) {
+        return "runs/" + run.path().getFileName() + "/" + run.report().getFileName();
+    }
+
+    public Path page() {
+        return results.resolve("index.html");
+    }
+
+    private Path list() {
+        return results.resolve("runs.jsonl");
+    }
+
+    /// Lists all runs, the latest first, and brings the site up to date.
+    ///
+    /// @param changed the names of runs that are read again
+    /// @throws RecordException if the folder cannot be read or written to
+    public List<Run> refresh(Set<String> changed) {
+        synchronized (THREADS) {
+            try (FileChannel file =
+                    FileChannel.open(results.resolve(".runs.lock"), CREATE, WRITE)) {
+                // The lock ends with the file.
+                var unused = file.lock();
+                List<Run> runs = runs(changed);
+                if (isOurList()) {
+                    Folders.replaceFile(list(), lines(runs));
+                }
+                String index = new IndexPage(results).refresh(runs);
+                if (!Files.exists(page()) || isOurs()) {
+                    Folders.replaceFile(page(), OURS + index);
+                }
+                return runs;
+            } catch (NoSuchFileException e) {
+                throw new RecordException("there is no results directory " + results, e);
+            } catch (IOException e) {
+                throw RunDirectory.unwritable(results, e);
+            }
+        }
+    }
+
+    /// The runs that a limit says to delete. The latest run is kept, and runs that a signature needs.
+    public List<Run> beyond(Retention retention) {
+        List<Run> all = refresh(Set.of());
+        Set<String> needed = new HashSet<>();
+        try {
+            needed.add(results.resolve("latest").toRealPath().getFileName().toString());
+        } catch (IOException none) {
+            // There is no latest run.
+        }
+        Set<String> ofNights = new HashSet<>();
+        Set<String> openIds = new HashSet<>();
+        for (Sightings bug : Signatures.read(results).all()) {
+            retention.neededBy(bug).forEach(needed::add);
+            ofNights.addAll(bug.trail().records());
+            if (!bug.count().gone()) {
+                openIds.add(bug.signature().id());
+            }
+        }
+        // A bug remembers only its latest runs, and earlier summaries may link to others.
+        List<Night> nights =
+                retention.perBug() > 0 ? Night.latest(results, IndexPage.NIGHTS) : List.of();
+        for (Night night : nights) {
+            night.campaigns().forEach(campaign -> ofNights.addAll(campaign.tested().records()));
+            night.signatures().stream()
+                    .filter(seen -> openIds.contains(seen.id()) || night.equals(nights.getLast()))
+                    .flatMap(Night.Seen::quotedRecords)
+                    .forEach(needed::add);
+        }
+        OffsetDateTime now = OffsetDateTime.now(ZoneId.systemDefault());
+        return retention.deleted(
+                all, needed, ofNights, now, it -> Folders.size(directory(it.name()).path()));
+    }
+
+    public void delete(List<Run> runs) {
+        runs.forEach(run -> directory(run.name()).delete());
+        refresh(Set.of());
+    }
+
+    private List<Run> runs(Set<String> changed) throws IOException {
+        Map<String, Run> known = known();
+        List<Run> runs = new ArrayList<>();
+        for (String name : names()) {
+            Run run = known.remove(name);
+            if (run != null && !run.isUnfinished() && !changed.contains(name)) {
+                runs.add(run);
+            } else if (directory(name).isRun()) {
+                RawFiles.mark(directory(name).nodes());
+                runs.add(new Run(name, RunSummary.read(directory(name))));
+            }
+        }
+        new IndexPage(results).unlinkFromSearches(known.values());
+        return runs;
+    }
+
+    private RunDirectory directory(String name) {
+        return new RunDirectory(results.resolve("runs").resolve(name));
+    }
+
+    /// The names begin with the time of the start.
+    private List<String> names() throws IOException {
+        Path runs = results.resolve("runs");
+        List<Path> folders = Files.isDirectory(runs) ? Folders.list(runs) : List.of();
+        Stream<String> names = folders.stream().map(folder -> folder.getFileName().toString());
+        return names.sorted(Comparator.reverseOrder()).toList();
+    }
+
+    /// Lines that cannot be read are ignored, so that their runs are read again.
+    private Map<String, Run> known() throws IOException {
+        Map<String, Run> known = new HashMap<>();
+        byte[] lines = Files.exists(list()) ? Files.readAllBytes(list()) : new byte[0];
+        for (String line : new String(lines, StandardCharsets.UTF_8).lines().toList()) {
+            try {
+                // The line may be `null`.
+                Optional.ofNullable(StoredJson.JSON.readValue(line, Run.class))
+                        .ifPresent(it -> known.put(it.name(), it));
+            } catch (JsonProcessingException damaged) {
+                // Its run is read again.
+            }
+        }
+        return known;
+    }
+
+    private static String lines(List<Run> runs) throws IOException {
+        StringBuilder lines = new StringBuilder();
+        for (Run run : runs) {
+            lines.append(StoredJson.JSON.writeValueAsString(run)).append('\n');
+        }
+        return lines.toString();
+    }
+
+    /// Whether it is missing, empty, or has at least a part of one of our lines.
+    private boolean isOurList() throws IOException {
+        String text =
+                Files.exists(list()) ? Files.readString(list(), StandardCharsets.ISO_8859_1) : "";
+        return text.isBlank() || (text.contains("\"summary\":{") && text.contains("\"verdict\":"));
+    }
+
+    private boolean isOurs() throws IOException {
+        try (InputStream in = Files.newInputStream(page())) {
+            return new String(in.readNBytes(OURS.length()), StandardCharsets.UTF_8).equals(OURS);
+        }
+    }
+}

@@ -1,0 +1,276 @@
+package dev.ordeal.results.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checker.events.HttpOutcomes;
+import dev.ordeal.results.night.Night;
+import dev.ordeal.results.night.Sightings.Sight;
+import dev.ordeal.results.page.Browser;
+import dev.ordeal.results.page.BrowserTab;
+import dev.ordeal.results.report.files.RunSummary;
+import dev.ordeal.results.report.summary.StatusCounts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Opens the page of all runs in a real browser, if one is installed.
+final class SitePageIT {
+    private static Browser browser = Browser.NONE;
+
+    @TempDir Path results;
+
+    @BeforeAll
+    static void findBrowser() {
+        browser = Browser.installed();
+    }
+
+    private String open(String fragment) throws IOException, InterruptedException {
+        ResultsSite site = new ResultsSite(results);
+        site.refresh(Set.of());
+        Browser.Opened opened = browser.open(site.page(), fragment);
+        assertThat(opened.errors()).isEmpty();
+        return opened.dom();
+    }
+
+    @Test
+    void theAddressChoosesRuns() throws Exception {
+        for (int i = 0; i < 300; i++) {
+            SampleRuns.write(results, i);
+        }
+        for (String date : List.of("2026-03-01", "2026-03-02")) {
+            new Night(
+                            date,
+                            "suite",
+                            "a1b2c3",
+                            "2026-03-01T01:00:00Z",
+                            "2026-03-01T03:00:00Z",
+                            0,
+                            "no new violation, 1 known",
+                            List.of(
+                                    new Night.Campaign(
+                                            "swarm",
+                                            "sim",
+                                            10,
+                                            9,
+                                            1,
+                                            0,
+                                            0,
+                                            1,
+                                            1,
+                                            Map.of("elections", 7L))),
+                            List.of(),
+                            List.of("elections fell by half"))
+                    .write(results);
+        }
+        assertThat(open(""))
+                .contains(
+                        ">300 runs<",
+                        "<h1>no new violation, 1 known</h1>",
+                        "<a class=\"known\" href=\"nights/2026-03-01/index.html\"");
+        assertThat(open("#system=etcd&verdict=valid"))
+                .containsPattern(">\\d+ of 300 runs<")
+                .doesNotContain("<td class=\"text\">redis");
+    }
+
+    @Test
+    void aSearchHasAPageThatItsNightLinksTo() throws Exception {
+        Path search = results.resolve("searches/shop-1");
+        Files.createFile(
+                Files.createDirectories(results.resolve("runs/r+1")).resolve("report.html"));
+        new SearchPage(
+                        new SearchPage.Head(
+                                "shop-1",
+                                "2026-03-01T02:00:00Z",
+                                true,
+                                "violated",
+                                "<img src=x>",
+                                Map.of("valid", 67, "violated", 1)),
+                        List.of(
+                                new SearchPage.Bug(
+                                        "0123456789",
+                                        "sold twice",
+                                        "<img src=x>",
+                                        67,
+                                        false,
+                                        "runs/r+1/report.html",
+                                        "")),
+                        List.of(),
+                        new SearchPage.Tested(
+                                68,
+                                Map.of("sales", new SearchPage.Count(68, 1)),
+                                Map.of("a refund", new SearchPage.Count(0, 0)),
+                                Map.of(),
+                                new StatusCounts(
+                                        Map.of(
+                                                "buy",
+                                                Map.of(
+                                                        HttpOutcomes.Period.WITHOUT_FAULT,
+                                                        Map.of("403", 63)))),
+                                Map.of("HTTP 403", "63 operations got HTTP 403")),
+                        List.of(
+                                new SearchPage.Cell("api", "call COMMIT", "kill", 3, 0),
+                                new SearchPage.Cell("db", "", "power", 0, 0)),
+                        List.of("Longest fault: 40 s"),
+                        List.of(5, 9),
+                        List.of("Races: 1 of 2 done"),
+                        List.of(
+                                new SearchPage.Experiments(
+                                        "Races",
+                                        "<img src=x>",
+                                        Map.of("passed", 1L),
+                                        List.of("<img src=x>"))))
+                .write(search);
+        new Night(
+                        "2026-03-01",
+                        "suite",
+                        "",
+                        "2026-03-01T01:00:00Z",
+                        "2026-03-01T03:00:00Z",
+                        1,
+                        "1 new",
+                        List.of(),
+                        List.of(new Night.Seen("0123456789", "sold twice", Night.State.NEW, 1, "")),
+                        List.of())
+                .write(results);
+        ResultsSite site = new ResultsSite(results);
+        site.refresh(Set.of());
+
+        try (BrowserTab tab = browser.tab(results.resolve("profile"))) {
+            for (int width : List.of(1400, 390)) {
+                tab.open(SearchPage.file(search), width);
+                assertThat(tab.texts("#bugs a[href='../../runs/r%2B1/report.html']"))
+                        .containsExactly("sold twice");
+                assertThat(tab.texts("#checks td"))
+                        .containsExactly("sales", "68 tries", "1 try", "a refund", "never", "–");
+                assertThat(tab.texts("#statuses td")).containsExactly("buy", "63 × 403");
+                assertThat(tab.texts("#statuses .notice"))
+                        .singleElement()
+                        .asString()
+                        .contains("HTTP 403");
+                assertThat(tab.texts("#grid td")).startsWith("api", "3", "–", "db", "–", "never");
+                assertThat(tab.texts("img")).isEmpty();
+
+                assertThat(tab.texts(".crumbs a"))
+                        .containsExactly("All results", "night 2026-03-01");
+
+                tab.open(NightPage.file(results, "2026-03-01"), width);
+                assertThat(tab.texts("#records a")).containsExactly("shop-1", "sold twice");
+            }
+        }
+    }
+
+    @Test
+    void theFirstScreenOfANightAnswersTheMorningsQuestions() throws Exception {
+        String markup = "<img src=x>";
+        Night.Details details =
+                new Night.Details(
+                        markup,
+                        "k1 lost " + markup,
+                        new Sight("2026-03-02", "bad2"),
+                        new Sight("2026-03-01", "good1"),
+                        "ordeal replay lost.json",
+                        null,
+                        true,
+                        null,
+                        null);
+        Night.Tested tested =
+                new Night.Tested(
+                        List.of("ordeal run register"),
+                        0,
+                        List.of(),
+                        List.of(),
+                        List.of(new Night.Undecided("no answers for 36 s", "ordeal run --seed 5")),
+                        List.of(),
+                        Map.of(),
+                        List.of());
+        new Night(
+                        "2026-03-02",
+                        markup,
+                        "bad2",
+                        "2026-03-02T01:00:00Z",
+                        "2026-03-02T03:00:00Z",
+                        1,
+                        "2 new",
+                        List.of(
+                                new Night.Campaign(
+                                        markup,
+                                        "run",
+                                        3,
+                                        1,
+                                        1,
+                                        1,
+                                        0,
+                                        9,
+                                        9,
+                                        Map.of("effective kill", 4L, "effective clock", 0L),
+                                        tested)),
+                        List.of(
+                                new Night.Seen(
+                                        "a",
+                                        "lost write",
+                                        Night.State.NEW,
+                                        1,
+                                        "javascript:0",
+                                        "a",
+                                        details),
+                                new Night.Seen(
+                                        "b", "wrong count", Night.State.NEW, 1, "", "a", details)),
+                        List.of("elections fell by half"))
+                .write(results);
+        new ResultsSite(results).refresh(Set.of());
+
+        try (BrowserTab tab = browser.tab(results.resolve("profile"))) {
+            tab.open(NightPage.file(results, "2026-03-02"), 1400);
+            assertThat(tab.texts("h1")).containsExactly("1 new bug, seen since revision bad2");
+            assertThat(tab.texts("#new .bug"))
+                    .singleElement()
+                    .asString()
+                    .contains(
+                            "revision bad2",
+                            "not seen at revision good1",
+                            "ordeal replay lost.json",
+                            "wrong count");
+            assertThat(tab.texts("#undecided").getFirst())
+                    .contains(
+                            "no answers for 36 s",
+                            "ordeal run --seed 5",
+                            "no strike of these faults counted: clock",
+                            "elections fell by half");
+            assertThat(tab.texts("#tested").getFirst()).contains("ordeal run register", "kill");
+            assertThat(
+                            tab.evaluate(
+                                            "document.querySelector('#tested').getBoundingClientRect().bottom")
+                                    .asInt())
+                    .isLessThan(900);
+            assertThat(tab.texts("img, a[href^=javascript]")).isEmpty();
+        }
+    }
+
+    @Test
+    void recordedValuesRunNothing() throws Exception {
+        String odd = "</script><img src=x onerror=alert(1)>\"'\u001b[31m";
+        SampleRuns.write(
+                results,
+                1,
+                new RunSummary(
+                        "2026-03-01T01:00:00Z",
+                        odd,
+                        "register",
+                        odd,
+                        3,
+                        List.of(odd),
+                        1,
+                        odd,
+                        odd,
+                        odd,
+                        List.of(odd),
+                        null));
+        assertThat(open("")).contains("&lt;img src=x").doesNotContain("<img");
+    }
+}

@@ -1,0 +1,235 @@
+package dev.ordeal.search.guided;
+
+import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.search.experiment.Account;
+import dev.ordeal.search.experiment.Account.Topic;
+import dev.ordeal.search.experiment.ListedExperiment;
+import dev.ordeal.search.experiment.ListedExperiment.Kind;
+import dev.ordeal.search.experiment.ListedExperiment.State;
+import dev.ordeal.search.experiment.Sighting;
+import dev.ordeal.search.serial.SerialSummary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// What a search has tested and what is left, in the words that the terminal, a night and the page share. Scripts read the lines that begin
+/// with `Serial check`, `Combinations` and `Faults:`.
+///
+/// @param maxPerTopic how many anomalies, gaps or notes get a line
+record SummaryRows(SearchSummary summary, int maxPerTopic) {
+    static final int MAX_ON_SCREEN = 3;
+    private static final int MAX_NAMES = 8;
+    private static final List<Kind> KINDS =
+            List.of(Kind.UPGRADE, Kind.RACE, Kind.RETRY, Kind.COMPARED_FAULT, Kind.FAULT);
+
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        SearchBounds bounds = summary.bounds();
+        Account account = summary.account();
+        SerialSummary serial = bounds == null ? null : bounds.serial();
+        if (serial != null) {
+            lines.add(serial.headline());
+        }
+        KINDS.forEach(kind -> row(account, kind).ifPresent(lines::add));
+        if (bounds != null && !bounds.grid().isEmpty()) {
+            if (!account.equals(Account.EMPTY)) {
+                lines.add(
+                        "Crowds: "
+                                + account.crowds()
+                                + (account.crowds() == 1 ? " try" : " tries"));
+            }
+            lines.add(
+                    "Combinations of service, event and fault: %s of %s tried"
+                                    .formatted(
+                                            bounds.grid().size() - bounds.untried(),
+                                            bounds.grid().size())
+                            + (account.unlisted().contains(Kind.FAULT)
+                                    ? "; the survey will add more"
+                                    : ""));
+        }
+        lines.add("Faults: " + (faults(true).isEmpty() ? "none" : String.join(", ", faults(true))));
+        notTried().ifPresent(lines::add);
+        if (bounds != null) {
+            names("Faults that were off: ", bounds.faultsOff()).ifPresent(lines::add);
+            lines.addAll(bounds.state().lines());
+            if (!bounds.busiestThread().isEmpty()) {
+                lines.add(bounds.busiestThread());
+            }
+            timeLeft(bounds)
+                    .ifPresent(time ->
+                            lines.add(
+                                    "To finish the pending experiments: %s  --budget %s  more"
+                                            .formatted(
+                                                    account.unlisted().isEmpty()
+                                                            ? "about"
+                                                            : "at least",
+                                                    time)));
+        }
+        lines.addAll(
+                first(
+                        "Unconfirmed: ",
+                        account.anomalies(Sighting.Status.UNCONFIRMED).stream()
+                                .map(Sighting::sentence)
+                                .toList()));
+        // A grave bug may be among these, so none is left to the page.
+        account.remarksOn(Topic.HIDDEN)
+                .forEach(hidden -> lines.add("Hidden, because it is " + hidden));
+        if (serial != null) {
+            lines.addAll(first("", serial.gapsInWords()));
+            names("Ignored, because they differ between equal serial runs: ", serial.noise())
+                    .ifPresent(lines::add);
+            lines.addAll(first("Note: ", serial.notes()));
+        }
+        return lines;
+    }
+
+    /// `races 12/40, first pass 31/164, about 5m left`; empty if the search has no experiments.
+    static String progress(SearchBounds bounds) {
+        List<String> parts = new ArrayList<>();
+        for (Kind kind : KINDS) {
+            List<ListedExperiment> experiments = bounds.account().of(kind);
+            if (!experiments.isEmpty()) {
+                parts.add(
+                        "%s %s/%s"
+                                .formatted(
+                                        heading(kind).toLowerCase(Locale.ROOT),
+                                        count(experiments, ListedExperiment::hasResult),
+                                        experiments.size()));
+            }
+        }
+        timeLeft(bounds).ifPresent(time -> parts.add("about " + time + " left"));
+        return String.join(", ", parts);
+    }
+
+    static String heading(Kind kind) {
+        return switch (kind) {
+            case UPGRADE -> "Compared upgrades";
+            case RACE -> "Races";
+            case RETRY -> "Retries";
+            case COMPARED_FAULT -> "Compared faults";
+            case FAULT -> "First pass";
+            case FURTHER_FAULT -> "Later passes";
+        };
+    }
+
+    private static Optional<String> row(Account account, Kind kind) {
+        List<ListedExperiment> experiments = account.of(kind);
+        boolean isUnlisted = account.unlisted().contains(kind);
+        if (experiments.isEmpty()) {
+            return Optional.of(heading(kind) + ": not surveyed yet").filter(row -> isUnlisted);
+        }
+        List<String> parts = new ArrayList<>();
+        for (State state :
+                List.of(
+                        State.PASSED,
+                        State.VIOLATED,
+                        State.SUSPECTED,
+                        State.NOT_COMPARABLE,
+                        State.PENDING)) {
+            long count = count(experiments, experiment -> experiment.state() == state);
+            if (count > 0) {
+                parts.add(count + " " + words(kind, state));
+            }
+        }
+        long inherited =
+                count(
+                        experiments,
+                        experiment -> experiment.state() == State.PASSED && experiment.runs() == 0);
+        return Optional.of(
+                "%s: %s of %s done (experiments: %s)%s%s"
+                        .formatted(
+                                heading(kind),
+                                count(experiments, ListedExperiment::hasResult),
+                                experiments.size(),
+                                String.join(", ", parts),
+                                inherited > 0
+                                        ? "; %s passed in earlier searches of this build"
+                                                .formatted(inherited)
+                                        : "",
+                                isUnlisted ? "; a shard has not surveyed its part yet" : ""));
+    }
+
+    static String words(Kind kind, State state) {
+        boolean isFault = kind == Kind.FAULT || kind == Kind.FURTHER_FAULT;
+        return isFault && state == State.VIOLATED ? "in violated tries" : state.words();
+    }
+
+    private static long count(
+            List<ListedExperiment> experiments, Predicate<ListedExperiment> filter) {
+        return experiments.stream().filter(filter).count();
+    }
+
+    private static Optional<String> timeLeft(SearchBounds bounds) {
+        long seconds = bounds.secondsLeft();
+        return Optional.of(
+                        seconds <= 90
+                                ? Math.ceilDiv(seconds, 10) * 10 + "s"
+                                : Math.ceilDiv(seconds, 60) + "m")
+                .filter(time -> seconds > 0);
+    }
+
+    private List<String> faults(boolean tookEffect) {
+        return summary.reach().faults().entrySet().stream()
+                .filter(fault -> fault.getValue() == tookEffect)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private Optional<String> notTried() {
+        Account account = summary.account();
+        List<String> parts =
+                Stream.of(
+                                names("the checks ", account.unevaluatedChecks()),
+                                names("the faults ", faults(false)),
+                                names("races of ", untriedOperations(Kind.RACE)),
+                                names("retries of ", untriedOperations(Kind.RETRY)),
+                                names(
+                                        "a retry after a crash within ",
+                                        account.remarksOn(Topic.NOT_INTERRUPTED)),
+                                Optional.of(String.join("; ", account.remarksOn(Topic.LEFT_OUT)))
+                                        .filter(text -> !text.isEmpty()))
+                        .flatMap(Optional::stream)
+                        .toList();
+        return Optional.of("Not tried at all: " + String.join("; ", parts))
+                .filter(line -> !parts.isEmpty());
+    }
+
+    private List<String> untriedOperations(Kind kind) {
+        Map<String, Boolean> isUntried = new TreeMap<>();
+        for (ListedExperiment experiment : summary.account().of(kind)) {
+            experiment
+                    .operations()
+                    .forEach(operation ->
+                            isUntried.merge(
+                                    operation,
+                                    experiment.state() == State.PENDING,
+                                    Boolean::logicalAnd));
+        }
+        return isUntried.entrySet().stream()
+                .filter(Map.Entry::getValue)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private Optional<String> names(String prefix, List<String> names) {
+        return Optional.of(
+                        prefix
+                                + Descriptions.firstOf(
+                                        names, Math.max(MAX_NAMES, maxPerTopic), ", "))
+                .filter(line -> !names.isEmpty());
+    }
+
+    private List<String> first(String prefix, List<String> sentences) {
+        int more = sentences.size() - maxPerTopic;
+        return Stream.concat(
+                        sentences.stream().limit(maxPerTopic).map(prefix::concat),
+                        Stream.of("  and %s more on the page of the search".formatted(more))
+                                .filter(line -> more > 0))
+                .toList();
+    }
+}

@@ -1,0 +1,249 @@
+package dev.ordeal.search.guided;
+
+import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.search.Rng;
+import dev.ordeal.search.application.SurveyFacts;
+import dev.ordeal.search.coverage.Candidate;
+import dev.ordeal.search.coverage.Feature;
+import dev.ordeal.search.coverage.Features;
+import dev.ordeal.search.strategy.EventCatalog;
+import dev.ordeal.search.strategy.Weights;
+import dev.ordeal.search.strategy.Window;
+import dev.ordeal.workloads.session.ExitCode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+
+/// Decides which tries of a replicated system are surveys, and keeps what those have shown. A *survey* has no drawn faults: it measures
+/// something that the other tries depend on. Each is made only when it is needed, because a try of a store on the JVM takes many seconds.
+final class Surveys {
+    /// A shorter outage was no election.
+    private static final long SHORTEST_ELECTION_NANOS = Window.SECOND / 5;
+
+    enum Topic {
+        /// How long a failover takes, and which events the system has. It is the first try.
+        FAILOVER,
+        /// Whether the cluster keeps its leader with [IdleSlack]. It follows at once if idle threads are expensive.
+        IDLE_SLACK,
+        /// Whether the system runs with another number of nodes.
+        NODE_COUNT
+    }
+
+    record Survey(Topic topic, int nodes) {}
+
+    /// A survey with its result, as a later search can take it over.
+    record Finished(Survey survey, Observation seen) {}
+
+    final IdleSlack slack = new IdleSlack();
+
+    private final Space space;
+    private final SurveyPlans plans;
+    private final EventCatalog events;
+    private final Set<Integer> unsurveyed;
+    private final List<Integer> working = new ArrayList<>();
+    private final Map<Integer, Survey> byTry = new HashMap<>();
+    private final List<Finished> finished = new ArrayList<>();
+    private long electionNanos = Window.SECOND;
+    private boolean hadFailover;
+    private int firstDrawnTry;
+    private boolean drawsOtherNodeCounts;
+
+    Surveys(Space space, SurveyPlans plans, EventCatalog events) {
+        this.space = space;
+        this.plans = plans;
+        this.events = events;
+        unsurveyed = new LinkedHashSet<>(space.nodeCounts());
+        // Three nodes show most of what more do, and cost less.
+        int first = space.base().nodes() > 3 && unsurveyed.contains(3) ? 3 : space.base().nodes();
+        unsurveyed.remove(first);
+        working.add(first);
+    }
+
+    /// Makes this try a survey if no faults can be drawn without one. Returns whether it is one.
+    boolean assignIfRequired(int index) {
+        boolean needsSlackSurvey = space.around() == null && slack.needsSurvey();
+        if (!finished.isEmpty() && !needsSlackSurvey) {
+            return false;
+        }
+        byTry.put(
+                index,
+                new Survey(
+                        finished.isEmpty() ? Topic.FAILOVER : Topic.IDLE_SLACK, firstNodeCount()));
+        firstDrawnTry = index + 1;
+        return true;
+    }
+
+    /// Lets the tries from `first` on draw any number of nodes. The first one that draws an unknown number becomes its survey, and ends
+    /// the generation.
+    ///
+    /// @param drawsNodes whether a try chooses its number of nodes
+    /// @return the end of the generation: `end` or less
+    int assignNodeCount(int first, int end, IntPredicate drawsNodes) {
+        drawsOtherNodeCounts = true;
+        for (int index = first; index < end; index++) {
+            if (drawsNodes.test(index) && unsurveyed.contains(drawNodes(index))) {
+                byTry.put(index, new Survey(Topic.NODE_COUNT, drawNodes(index)));
+                return index + 1;
+            }
+        }
+        return end;
+    }
+
+    /// Draws the number of nodes of a try. Unless that try is a survey, the system is known to run with it.
+    int drawNodes(int index) {
+        return drawAmong(
+                drawsOtherNodeCounts ? possibleNodeCounts() : working,
+                Rng.of(~space.base().seed(), index));
+    }
+
+    int drawWorkingNodes(Rng rng) {
+        return drawAmong(working, rng);
+    }
+
+    private int drawAmong(List<Integer> counts, Rng rng) {
+        int usual = space.base().nodes();
+        return rng.oneOf(
+                Stream.concat(
+                                Weights.NODE_COUNTS.stream().filter(counts::contains),
+                                Collections.nCopies(
+                                        Weights.NODE_COUNTS.contains(usual)
+                                                        || !counts.contains(usual)
+                                                ? 0
+                                                : 10,
+                                        usual)
+                                        .stream())
+                        .toList());
+    }
+
+    /// Returns the survey that a try is; empty for other tries.
+    Optional<Survey> find(int index) {
+        return Optional.ofNullable(byTry.get(index));
+    }
+
+    Candidate plan(Survey survey) {
+        return switch (survey.topic) {
+            case FAILOVER -> IdleSlack.addToSlowHealing(plans.planFailover(survey.nodes));
+            case IDLE_SLACK ->
+                    slack.addLongest(
+                            plans.planSlackSurvey(survey.nodes, electionNanos), electionNanos);
+            case NODE_COUNT -> slack.addIfAllowed(plans.planShortLoad(survey.nodes), electionNanos);
+        };
+    }
+
+    /// Takes a survey of this search, or of an earlier one with the same programs.
+    void learn(Finished done) {
+        Observation seen = done.seen;
+        if (done.survey.topic == Topic.NODE_COUNT
+                && seen.surveyFacts().isEmpty()
+                && !seen.rulesOutItsSize()) {
+            return; // The journal is that of an earlier release, in which this try was no survey.
+        }
+        if (done.survey.topic == Topic.FAILOVER && seen.rulesOutItsSize()) {
+            replaceFirstNodeCount(space.base().nodes());
+            return;
+        }
+        finished.add(done);
+        switch (done.survey.topic) {
+            case FAILOVER -> learnFailover(done.survey.nodes, seen);
+            case IDLE_SLACK -> slack.learnSlackSurvey(seen);
+            case NODE_COUNT -> {
+                if (unsurveyed.remove(done.survey.nodes) && !seen.rulesOutItsSize()) {
+                    working.add(done.survey.nodes);
+                }
+            }
+        }
+    }
+
+    /// Replaces the first number of nodes, because the system does not run with that.
+    private void replaceFirstNodeCount(int nodes) {
+        unsurveyed.remove(nodes);
+        working.set(0, nodes);
+    }
+
+    private void learnFailover(int nodes, Observation seen) {
+        replaceFirstNodeCount(nodes);
+        hadFailover =
+                seen.outageNanos()
+                        > (space.base().needs(Control.LEADER) ? 0 : SHORTEST_ELECTION_NANOS);
+        if (hadFailover) {
+            electionNanos = Math.max(SHORTEST_ELECTION_NANOS, seen.outageNanos());
+        } else {
+            // The nodes may have elected a leader although the clients stayed with the former one.
+            electionNanos =
+                    Math.max(
+                            electionNanos,
+                            seen.surveyFacts().map(SurveyFacts::electionNanos).orElse(0L));
+        }
+        seen.surveyFacts().ifPresent(slack::learnThreads);
+        List<Long> strikeNanos =
+                seen.surveyFacts()
+                        .map(SurveyFacts::strikeNanos)
+                        .orElse(SurveyPlans.STRIKE_NANOS_OF_OLD_JOURNALS);
+        seen.behaviours()
+                .forEach((feature, nanos) -> {
+                    if (feature.kind() != Feature.Kind.EVENT || nanos == Features.NO_TIME) {
+                        return;
+                    }
+                    if (nanos < plans.computeOrdinaryNanos()) {
+                        events.addOfOperations(feature.subject());
+                    } else if (hadFailover
+                            && strikeNanos.stream()
+                                    .anyMatch(at -> nanos >= at && nanos <= at + electionNanos)) {
+                        events.addOfFailover(feature.subject());
+                    }
+                });
+    }
+
+    /// The surveys that a later search need not repeat. It repeats all if the first was not valid, to find out why.
+    List<Finished> listReusable() {
+        return isFirstValid() ? List.copyOf(finished) : List.of();
+    }
+
+    boolean isFirstValid() {
+        return !finished.isEmpty() && finished.getFirst().seen.result() == ExitCode.VALID;
+    }
+
+    /// The index of the first try with drawn faults.
+    int firstDrawnTry() {
+        return firstDrawnTry;
+    }
+
+    /// The number of nodes that is searched first.
+    int firstNodeCount() {
+        return working.getFirst();
+    }
+
+    /// Whether a try tests a number of nodes that the user has not asked for, so that the system may fail to start with it.
+    boolean isOptional(int index) {
+        return find(index)
+                .filter(survey ->
+                        survey.topic != Topic.IDLE_SLACK && survey.nodes != space.base().nodes())
+                .isPresent();
+    }
+
+    /// The numbers of nodes with which the system has run.
+    List<Integer> workingNodeCounts() {
+        return List.copyOf(working);
+    }
+
+    /// The numbers of nodes that no survey has ruled out.
+    List<Integer> possibleNodeCounts() {
+        return Stream.concat(working.stream(), unsurveyed.stream()).toList();
+    }
+
+    /// The unit of all drawn durations: the time of a failover or else of an election, and a second if there was neither.
+    long electionNanos() {
+        return electionNanos;
+    }
+
+    boolean hadFailover() {
+        return hadFailover;
+    }
+}

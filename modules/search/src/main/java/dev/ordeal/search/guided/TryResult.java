@@ -1,0 +1,147 @@
+package dev.ordeal.search.guided;
+
+import dev.ordeal.checker.CheckRole;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.results.site.SearchPage;
+import dev.ordeal.search.Try;
+import dev.ordeal.search.triage.BugId;
+import dev.ordeal.search.triage.EvidenceTime;
+import dev.ordeal.search.triage.SuspectEpisodes;
+import dev.ordeal.search.triage.Violation;
+import dev.ordeal.virtual.world.SyscallCounter;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.plan.Scenario;
+import java.io.Serializable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// What a worker sends back for a try of the guided search.
+///
+/// @param bugs of the unshrunk plan; empty unless it is violated
+/// @param loadUntilEvidenceNanos for the bugs that showed during the load, how much of the load they need
+/// @param maskingChecks the violated checks, if a check of the user got no verdict beside them. A violated run does not wait for late work
+/// @param warnings by the name of a check or by a status, the first one
+/// @param cut why the run did not reach its end; null if it did
+/// @param usedFiles the paths that its programs started or read
+/// @param notes for the user, on what could not be observed
+record TryResult(
+        Observation observation,
+        List<BugId> bugs,
+        Map<BugId, List<Integer>> suspectEpisodes,
+        Map<BugId, Long> loadUntilEvidenceNanos,
+        List<String> maskingChecks,
+        Map<String, String> warnings,
+        Outcome.@Nullable Cause cut,
+        List<String> usedFiles,
+        List<String> notes,
+        SearchPage.Tested tested,
+        SyscallCounter.Counts syscalls)
+        implements Serializable {
+    static TryResult of(Scenario plan, Executor executor) {
+        return of(plan, Try.of(plan, executor));
+    }
+
+    static TryResult of(Scenario plan, Try done) {
+        Outcome outcome = done.outcome();
+        Observation seen = Observation.of(done);
+        List<BugId> bugs = BugId.allIn(plan, outcome.judgement());
+        return new TryResult(
+                outcome.wasCutBy(Outcome.Cause.UNANSWERED) && mayBeTooSlow(plan)
+                        ? seen.excused(HarmlessCause.TOO_SLOW)
+                        : seen,
+                bugs,
+                bugs.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        bug -> bug,
+                                        bug ->
+                                                SuspectEpisodes.of(
+                                                        new Violation(
+                                                                bug, plan, outcome.judgement()),
+                                                        outcome.history()),
+                                        (first, same) -> first)),
+                findLoadsUntilEvidence(bugs, plan, outcome),
+                maskingChecks(plan, outcome),
+                warnings(outcome),
+                outcome.cut() == null ? null : outcome.cut().cause(),
+                outcome.trace().usedFiles(),
+                outcome.trace().notes(),
+                SearchPageWriter.testedBy(outcome),
+                outcome.trace().syscalls());
+    }
+
+    private static Map<BugId, Long> findLoadsUntilEvidence(
+            List<BugId> bugs, Scenario plan, Outcome outcome) {
+        Map<BugId, Long> lengths = new HashMap<>();
+        for (BugId bug : bugs) {
+            EvidenceTime.findLengthOfLoad(
+                            new Violation(bug, plan, outcome.judgement()), outcome.history())
+                    .ifPresent(nanos -> lengths.put(bug, nanos));
+        }
+        return lengths;
+    }
+
+    private static Map<String, String> warnings(Outcome outcome) {
+        Map<String, String> warnings = new TreeMap<>(outcome.trace().errorWarnings());
+        for (Finding finding : outcome.judgement().findings()) {
+            finding.details()
+                    .warnings()
+                    .forEach(text -> warnings.putIfAbsent(finding.check(), text));
+        }
+        return warnings;
+    }
+
+    private static List<String> maskingChecks(Scenario plan, Outcome outcome) {
+        boolean isIncomplete =
+                outcome.cut() == null
+                        && Try.unanswered(plan, outcome.judgement())
+                                .anyMatch(
+                                        finding -> plan.roleOf(finding.check()) == CheckRole.USER);
+        return isIncomplete
+                ? outcome.judgement().violated().stream().map(Finding::check).toList()
+                : List.of();
+    }
+
+    List<String> evaluatedChecks() {
+        return tested.checks().entrySet().stream()
+                .filter(check -> check.getValue().tries() > 0)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /// The same try, in which whatever went wrong only rules out the size that it has tried.
+    TryResult rulingOutItsDataSize() {
+        return new TryResult(
+                observation.excused(HarmlessCause.DATA_SIZE_REJECTED).with(Map.of()),
+                List.of(),
+                Map.of(),
+                Map.of(),
+                List.of(),
+                Map.of(),
+                cut,
+                usedFiles,
+                notes,
+                tested,
+                syscalls);
+    }
+
+    boolean didNotStart() {
+        return cut == Outcome.Cause.NOT_STARTED || cut == Outcome.Cause.UNANSWERED;
+    }
+
+    /// Whether it starts with drawn speeds or settings, and no fault can have kept it from starting.
+    private static boolean mayBeTooSlow(Scenario plan) {
+        return plan.timing() != null
+                && !plan.timing().equals(plan.timing().withCalmSpeeds())
+                && (!plan.timing().startsFast() || !plan.spec().options().isEmpty())
+                && plan.plan().strikes().stream()
+                        .map(Strike::trigger)
+                        .noneMatch(trigger -> trigger != null && trigger.inStart());
+    }
+}

@@ -1,0 +1,151 @@
+package dev.ordeal.search.triage;
+
+import dev.ordeal.applicationchecks.serial.Anomaly;
+import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.results.night.Signature;
+import dev.ordeal.workloads.plan.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A bug, with a plan whose run has shown it.
+public record Violation(BugId bug, Scenario plan, Judgement judgement) {
+    /// A known bug is looked for with up to this number of the services that a plan hits, and with all of them.
+    private static final int MAX_VICTIMS = 2;
+
+    /// Empty if the run does not have the symptom of this bug. A symptom of an earlier release gets the name that it has today.
+    public static Optional<Violation> of(BugId bug, Scenario plan, Judgement judgement) {
+        if (!bug.isIn(judgement)) {
+            return Optional.empty();
+        }
+        String symptom =
+                new Violation(bug, plan, judgement)
+                        .evidence()
+                        .map(evidence -> Symptoms.of(bug.check(), evidence))
+                        .orElse(bug.symptom());
+        return Optional.of(new Violation(BugId.of(plan, bug.check(), symptom), plan, judgement));
+    }
+
+    /// The same violation, for a plan that may have harsher faults than its bug needs.
+    public Violation notShrunk() {
+        return new Violation(bug.notShrunk(), plan, judgement);
+    }
+
+    public boolean isShrunk() {
+        return bug.needs().isKnown();
+    }
+
+    /// The bugs that this may be, the most specific first. One that is not shrunk may be any bug with its symptom whose class of fault and
+    /// victims its plan has. A crash is identified by its site, so it is also the one that was not shrunk earlier.
+    List<BugId> possibleBugs() {
+        if (isShrunk()) {
+            return Symptoms.isOfNodes(bug.check()) ? List.of(bug, bug.notShrunk()) : List.of(bug);
+        }
+        List<BugId> bugs = new ArrayList<>();
+        for (FaultClass needs : FaultClass.allIn(plan).reversed()) {
+            if (Symptoms.isOfNodes(bug.check())) {
+                bugs.add(bug.needing(needs.forCrashIn(plan), List.of()));
+            }
+            victimSets(Victims.possible(plan, needs))
+                    .forEach(victims -> bugs.add(bug.needing(needs, victims)));
+        }
+        bugs.add(bug);
+        return bugs;
+    }
+
+    private static Stream<List<String>> victimSets(List<String> hit) {
+        List<List<String>> sets = new ArrayList<>(List.of(List.of()));
+        for (String service : hit) {
+            for (List<String> set : List.copyOf(sets)) {
+                if (set.size() < MAX_VICTIMS) {
+                    sets.add(Stream.concat(set.stream(), Stream.of(service)).toList());
+                }
+            }
+        }
+        return Stream.concat(Stream.of(hit), sets.reversed().stream()).distinct();
+    }
+
+    /// The ids that releases up to `d66cbbef` gave to those bugs. They had neither sites nor victims, and told a delay from a crash
+    /// everywhere. One site may have several messages. In 0.3.0, the bugs of the serial check had victims, but no site.
+    List<BugId> formerBugs() {
+        List<String> symptoms =
+                allEvidence()
+                        .map(evidence -> Symptoms.ofKind(bug.check(), evidence.kind()))
+                        .toList();
+        if (plan.isSerialCheck(bug.check()) && !symptoms.isEmpty()) {
+            return symptoms.stream().map(symptom -> BugId.of(plan, bug.check(), symptom)).toList();
+        }
+        return possibleBugs().stream()
+                .filter(possible -> possible.needs().isKnown())
+                .map(possible ->
+                        possible.needing(
+                                possible.needs() == FaultClass.DELAY_OR_CRASH
+                                        ? FaultClass.of(plan)
+                                        : possible.needs(),
+                                List.of()))
+                .flatMap(possible ->
+                        symptoms.isEmpty()
+                                ? Stream.of(possible)
+                                : symptoms.stream().map(possible::withSymptom))
+                .distinct()
+                .toList();
+    }
+
+    /// The ids that earlier releases gave to those bugs, if they named their sites otherwise.
+    List<BugId> bugsAtFormerSites() {
+        return allEvidence()
+                .flatMap(evidence -> Symptoms.formerSites(finding(), evidence))
+                .flatMap(
+                        site -> possibleBugs().stream().map(possible -> possible.withSymptom(site)))
+                .toList();
+    }
+
+    /// The check and the kind of its evidence. For a crash, that is its message and not its site.
+    public String cause() {
+        return Signature.violation(bug.check(), formerBugs().getFirst().symptom());
+    }
+
+    /// The sentence about this bug, which need not be the first one of its run.
+    public String sentence() {
+        return evidence()
+                .or(() ->
+                        Symptoms.evidence(finding()).stream()
+                                .filter(piece -> piece.rule().equals(bug.symptom()))
+                                .findFirst())
+                .map(Evidence::sentence)
+                .orElseGet(() -> finding().verdict().sentence());
+    }
+
+    /// Empty unless the serial check has found it.
+    public Optional<Anomaly> anomaly() {
+        return evidence()
+                .flatMap(evidence ->
+                        Anomaly.allIn(judgement).stream()
+                                .filter(anomaly -> anomaly.site().equals(evidence.site()))
+                                .findFirst());
+    }
+
+    Finding finding() {
+        return judgement.violated().stream()
+                .filter(finding -> finding.check().equals(bug.check()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    Optional<Evidence> evidence() {
+        return allEvidence().findFirst();
+    }
+
+    private Stream<Evidence> allEvidence() {
+        return Symptoms.evidence(finding()).stream()
+                .filter(evidence ->
+                        Symptoms.of(bug.check(), evidence).equals(bug.symptom())
+                                || Symptoms.ofKind(bug.check(), evidence.kind())
+                                        .equals(bug.symptom())
+                                || Symptoms.formerSites(finding(), evidence)
+                                        .anyMatch(bug.symptom()::equals));
+    }
+}

@@ -1,0 +1,51 @@
+package dev.ordeal.search;
+
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.TestSpec;
+import dev.ordeal.workloads.workload.DescribedWorkload;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/// The runs in virtual time that the tests of the search plan. None of them is started.
+public final class Specs {
+    private Specs() {}
+
+    public static RunSpec ofRegisters(String system, int nodes) {
+        return of(system, nodes).spec();
+    }
+
+    public static RunSpec ofOperations(Path description, int nodes) {
+        return of(description.toString(), nodes)
+                .workload(new DescribedWorkload(OwnLoad.OPERATIONS, null, 1))
+                .time(Duration.ofSeconds(5))
+                .spec();
+    }
+
+    private static TestSpec of(String system, int nodes) {
+        return new TestSpec(system, RunSpec.ClusterKind.VIRTUAL)
+                .nodes(nodes)
+                .clients(10)
+                .rate(40)
+                .keys(2);
+    }
+
+    /// Describes a store with one node, with further lines, and returns that file.
+    public static Path describeStore(Path directory, String... lines) throws IOException {
+        Files.writeString(directory.resolve("store.py"), "pass");
+        return Files.writeString(
+                directory.resolve("ordeal.yaml"),
+                """
+                name: store
+                nodes: 1
+                ports: {client: 8000}
+                inherit: none
+                start: [python3, store.py]
+                client: [python3, store.py]
+                claims: {register: linearizable}
+                """
+                        + String.join("\n", lines));
+    }
+}

@@ -1,0 +1,321 @@
+package dev.ordeal.workloads.run.load;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.cluster.Breach;
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.system.NodeStatus;
+import dev.ordeal.workloads.plan.Patience;
+import dev.ordeal.workloads.plan.RunRules;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.run.clients.Clients;
+import dev.ordeal.workloads.run.clients.UntilAnswered;
+import dev.ordeal.workloads.run.control.LoadTime;
+import dev.ordeal.workloads.run.control.Polling;
+import dev.ordeal.workloads.run.keys.RunKeys;
+import dev.ordeal.workloads.run.recording.DraftHistory;
+import dev.ordeal.workloads.run.recording.Recorder;
+import dev.ordeal.workloads.run.recovery.CatchUp;
+import dev.ordeal.workloads.run.recovery.CheckReads;
+import dev.ordeal.workloads.run.recovery.FinalRounds;
+import dev.ordeal.workloads.run.recovery.ProgressProbes;
+import dev.ordeal.workloads.run.recovery.Readiness;
+import dev.ordeal.workloads.run.recovery.SettlingReads;
+import dev.ordeal.workloads.run.templates.TemplateLoad;
+import dev.ordeal.workloads.workload.DescribedWorkload;
+import dev.ordeal.workloads.workload.Workload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The part of a run after its faults: waits until the cluster answers again, makes the final reads, and waits until
+/// the nodes agree. Each step has a time limit, after which the run goes on and the record shows what is missing.
+public final class Healing {
+    private static final long SECOND = 1_000_000_000L;
+
+    /// The number of final reads of each key, if not every node must be read.
+    private static final int FINAL_READS = 3;
+
+    private static final long SLOW_AGREEMENT_NANOS = 3 * SECOND;
+
+    private final Scenario scenario;
+    private final RunSpec spec;
+    private final Workload workload;
+    private final Cluster cluster;
+    private final Scheduler scheduler;
+    private final Polling polling;
+    private final Clients clients;
+    private final Recorder recorder;
+    private final Readiness readiness;
+    private final RunKeys keys;
+    private final long healingNanos;
+
+    /// The pause before the final reads.
+    private final Duration settle;
+
+    /// Null: no check of the user reads or waits within the run.
+    private final @Nullable FinalRounds finalRounds;
+
+    /// Null unless the final reads [wait for each key to settle][Scenario#settlesFinalReads].
+    private final @Nullable SettlingReads settlingReads;
+
+    /// Null until the faults are healed, and for workloads without the check `progress of operations`.
+    private @Nullable ProgressProbes probes;
+
+    /// Final reads of the keys that only episodes or extensions of the load use.
+    private final Set<Operation> moreReads = new LinkedHashSet<>();
+
+    public Healing(
+            Scenario scenario,
+            Cluster cluster,
+            Clients clients,
+            Recorder recorder,
+            Readiness readiness,
+            RunKeys keys,
+            @Nullable Function<DraftHistory, List<Finding>> checkPrograms) {
+        this.scenario = scenario;
+        this.spec = scenario.spec();
+        this.workload = spec.workload();
+        this.cluster = cluster;
+        this.scheduler = cluster.scheduler();
+        this.polling = new Polling(scheduler);
+        this.clients = clients;
+        this.recorder = recorder;
+        this.readiness = readiness;
+        this.keys = keys;
+        this.healingNanos = readiness.healingNanos();
+        this.settle = Patience.settle(spec, scenario.rules());
+        this.settlingReads =
+                scenario.settlesFinalReads()
+                        ? new SettlingReads(scenario, cluster, clients, recorder, healingNanos)
+                        : null;
+        boolean checksRead = checkPrograms != null || !spec.finalChecks().declared().isEmpty();
+        this.finalRounds =
+                checksRead && !scenario.endsWithLoad()
+                        ? new FinalRounds(
+                                scenario,
+                                cluster,
+                                recorder,
+                                () -> new CheckReads(clients, scheduler, healingNanos),
+                                checkPrograms)
+                        : null;
+    }
+
+    /// Adds a key that the plan's final reads may not cover.
+    void addFinalReadsOf(String key) {
+        addFinalReads(workload.finalReads(key));
+    }
+
+    void addFinalReads(Collection<Operation> reads) {
+        moreReads.addAll(reads);
+    }
+
+    /// Waits for the cluster to answer, makes the final reads, and waits for the nodes to agree. Call it when all faults are lifted
+    /// and all nodes have been restarted.
+    public CompletableFuture<Void> run() {
+        CompletableFuture<Void> reads =
+                scenario.endsWithLoad()
+                        ? skipReads()
+                        : awaitProgress()
+                                .thenCompose(healed -> awaitFollowers())
+                                .thenCompose(caughtUp -> settleAndRead());
+        return reads.thenCompose(
+                        read -> probes == null ? completedFuture(null) : probes.probeKeys())
+                .thenCompose(read -> awaitAgreement(scheduler.nanos() + healingNanos));
+    }
+
+    public void close() {
+        if (finalRounds != null) {
+            finalRounds.close();
+        }
+    }
+
+    private CompletableFuture<Void> awaitProgress() {
+        if (scenario.checks().contains(DescribedWorkload.PROGRESS_CHECK)
+                && workload instanceof DescribedWorkload described) {
+            probes =
+                    new ProgressProbes(
+                            described,
+                            cluster,
+                            clients,
+                            recorder,
+                            Patience.of(scenario).ofProgress(),
+                            healingNanos);
+        }
+        return readiness
+                .awaitAnswers(polling.patience(healingNanos))
+                .thenCompose(answered ->
+                        answered || probes == null ? completedFuture(null) : probes.awaitKinds());
+    }
+
+    /// Waits until the followers have caught up with the change made after the load, if the run needs that.
+    private CompletableFuture<Void> awaitFollowers() {
+        String key = readiness.changedKey().orElse(null);
+        if (key == null || !CatchUp.isNeeded(scenario, cluster)) {
+            return completedFuture(null);
+        }
+        addFinalReadsOf(key);
+        return new CatchUp(workload, cluster, clients, key).run(healingNanos);
+    }
+
+    private CompletableFuture<Void> skipReads() {
+        recorder.enter(RunPhase.FINAL);
+        return completedFuture(null);
+    }
+
+    /// Waits for open operations and for the pause before the final reads, and then makes those reads, in rounds if checks of the
+    /// user take part.
+    private CompletableFuture<Void> settleAndRead() {
+        return polling.until(
+                        polling.patience(spec.operationTimeout().toNanos() + SECOND), clients::idle)
+                .thenCompose(idle -> waitToSettle())
+                .thenRun(clients::giveUp)
+                .thenCompose(settled ->
+                        finalRounds == null
+                                ? runFinalReads()
+                                : finalRounds.run(settle, this::runFinalReads));
+    }
+
+    /// Enters the final phase, and makes one round of final reads.
+    private CompletableFuture<Void> runFinalReads() {
+        recorder.enter(RunPhase.FINAL);
+        if (settlingReads != null) {
+            return keys.readAll(readsOfKeysInUse(), settlingReads);
+        }
+        long began = scheduler.nanos();
+        TemplateLoad templates = readiness.templates();
+        BooleanSupplier reads =
+                templates == null ? buildFinalReads()::advance : templates::advanceLast;
+        long attemptNanos = spec.operationTimeout().toNanos() + SECOND;
+        return polling.until(polling.patience(healingNanos), reads)
+                .thenCompose(answered ->
+                        answered || probes == null
+                                ? completedFuture(null)
+                                : probes.awaitFinalReads(
+                                        began,
+                                        () -> polling.until(polling.patience(attemptNanos), reads)))
+                .thenRun(clients::giveUp)
+                .thenCompose(read -> keys.readRetired(nodesToRead()));
+    }
+
+    /// Gives an application time for its queued work.
+    private CompletableFuture<?> waitToSettle() {
+        // Polling is part of the schedule that stored plans repeat.
+        return !cluster.sleepsWhenIdle() && settle.equals(Patience.settle(spec, RunRules.DEFAULT))
+                ? polling.until(polling.patience(settle.toNanos()), () -> false)
+                : FinalRounds.sleep(cluster, settle);
+    }
+
+    /// Returns the nodes through which every key must be read; empty if any node may answer a final read.
+    private List<NodeId> nodesToRead() {
+        List<NodeId> nodes =
+                new ArrayList<>(workload.readsEveryNode() ? cluster.nodes() : List.of());
+        nodes.removeIf(it -> cluster.lost().contains(it) || !clients.pool.hasClientOf(it));
+        return nodes;
+    }
+
+    private Collection<Operation> readsOfKeysInUse() {
+        Set<Operation> planned = new LinkedHashSet<>(scenario.plan().finalReads());
+        planned.addAll(moreReads);
+        return keys.finalReads(planned);
+    }
+
+    /// Builds the final reads without sending them. Every key is read several times, each time through another client, or through
+    /// every node that has a client.
+    private UntilAnswered buildFinalReads() {
+        Collection<Operation> reads = readsOfKeysInUse();
+        List<NodeId> nodes = nodesToRead();
+        UntilAnswered batch = new UntilAnswered(workload, clients).backingOff();
+        int rounds =
+                workload.own().isPresent() ? 1 : FINAL_READS; // The user's may change something.
+        for (int round = 0; nodes.isEmpty() && round < rounds; round++) {
+            int client = round;
+            for (Operation read : reads) {
+                batch.add(read, client++);
+            }
+        }
+        reads.forEach(read ->
+                nodes.stream()
+                        .filter(node -> cluster.serves(node, read.f()))
+                        .forEach(node -> batch.add(read, node)));
+        return batch;
+    }
+
+    /// Waits until all nodes that are not lost have applied the same entries, up to the same commit index, and are members again
+    /// if a fault changed the members, or until the time limit.
+    private CompletableFuture<Void> awaitAgreement(long untilNanos) {
+        if (!cluster.tellsLeaders()) {
+            return completedFuture(null); // These nodes do not report what they have applied.
+        }
+        return cluster.status()
+                .thenCompose(nodes -> {
+                    boolean allReported =
+                            nodes.size() == cluster.nodes().size() - cluster.lost().size();
+                    long states =
+                            nodes.values().stream().map(Healing::appliedState).distinct().count();
+                    boolean done = allReported && states == 1;
+                    Set<NodeId> nonVoters = done ? findNonVoters(nodes.values()) : Set.of();
+                    if (done && nonVoters.isEmpty()) {
+                        return completedFuture(null);
+                    }
+                    if (scheduler.nanos() < untilNanos) {
+                        return pauseBeforeAskingAgain(untilNanos)
+                                .thenCompose(later -> awaitAgreement(untilNanos));
+                    }
+                    recordNonVoters(nonVoters);
+                    return completedFuture(null);
+                });
+    }
+
+    /// A search pays for each question, so it asks seldom once the nodes have disagreed for some time.
+    private CompletableFuture<Void> pauseBeforeAskingAgain(long untilNanos) {
+        long waitedNanos = healingNanos - (untilNanos - scheduler.nanos());
+        return cluster.isExact() && waitedNanos > SLOW_AGREEMENT_NANOS
+                ? new LoadTime(scheduler, new CompletableFuture<>()).waitFor(2 * SECOND)
+                : polling.pause();
+    }
+
+    private static List<Object> appliedState(NodeStatus node) {
+        return List.of(node.appliedIndex(), node.commitIndex(), node.digest());
+    }
+
+    private void recordNonVoters(Set<NodeId> nonVoters) {
+        if (!nonVoters.isEmpty()) {
+            String names = nonVoters.stream().map(NodeId::name).collect(Collectors.joining(", "));
+            String sentence =
+                    "without a vote %s s after healing, though added again: %s"
+                            .formatted(healingNanos / SECOND, names);
+            recorder.recordBreach(
+                    new Breach("removed servers return", sentence, List.copyOf(nonVoters)));
+        }
+    }
+
+    /// Returns the nodes that some node does not count as voters, after simulated faults that changed the members. It is empty for
+    /// real nodes, because nobody guarantees how long they need to catch up.
+    private Set<NodeId> findNonVoters(Collection<NodeStatus> nodes) {
+        if (spec.cluster() != RunSpec.ClusterKind.SIM
+                || !scenario.plan().needs(Control.MEMBERSHIP)) {
+            return Set.of();
+        }
+        Set<NodeId> nonVoters = new TreeSet<>(cluster.nodes());
+        nonVoters.removeAll(cluster.lost());
+        nonVoters.removeIf(it -> nodes.stream().allMatch(node -> node.voters().contains(it)));
+        return nonVoters;
+    }
+}

@@ -1,0 +1,125 @@
+package dev.ordeal.workloads.run.load;
+
+import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.workloads.plan.Arrival;
+import dev.ordeal.workloads.plan.RunPlan;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SpareClients;
+import dev.ordeal.workloads.run.clients.Clients;
+import dev.ordeal.workloads.run.clients.RecoveryWait;
+import dev.ordeal.workloads.run.control.LoadTime;
+import dev.ordeal.workloads.run.control.Polling;
+import dev.ordeal.workloads.run.control.RunStop;
+import dev.ordeal.workloads.run.keys.RunKeys;
+import dev.ordeal.workloads.run.recovery.Readiness;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Supplies the clients with timed operations: those of the warm-up, those of the plan, and more if the load lasts longer than
+/// planned.
+public final class Traffic {
+    private final Scenario scenario;
+    private final Scheduler scheduler;
+    private final Clients clients;
+    private final RunKeys keys;
+    private final Readiness readiness;
+    private final Healing healing;
+    private final RecoveryWait recoveryWait;
+
+    /// The specification without the spare clients, which get no operations of their own.
+    private final RunSpec regularSpec;
+
+    /// Null unless the run has chosen its rate in a [warm-up][#warmUp].
+    private @Nullable RateControl rate;
+
+    /// Null until the load begins.
+    private @Nullable Arrivals ofLoad;
+
+    public Traffic(
+            Scenario scenario,
+            Scheduler scheduler,
+            Clients clients,
+            RunKeys keys,
+            Readiness readiness,
+            Healing healing) {
+        this.scenario = scenario;
+        this.scheduler = scheduler;
+        this.clients = clients;
+        this.keys = keys;
+        this.readiness = readiness;
+        this.healing = healing;
+        this.regularSpec = SpareClients.removedFrom(scenario);
+        this.recoveryWait = RecoveryWait.of(scenario, clients);
+    }
+
+    /// Waits for the cluster between faults, and holds back operations while it is silent.
+    public RecoveryWait recoveryWait() {
+        return recoveryWait;
+    }
+
+    /// Sends a rising load until `control` has chosen a rate or the run is stopped. Completes when its operations have ended.
+    public CompletableFuture<Void> warmUp(RateControl control, RunStop stop) {
+        rate = control;
+        Polling polling = new Polling(scheduler);
+        CompletableFuture<Void> warm =
+                polling.until(
+                                polling.patience(RateControl.MAX_WARM_UP.toNanos()),
+                                () -> control.sustainsPlannedRate() || stop.loadOver().isDone())
+                        .thenRun(control::endWarmUp);
+        sendUnplanned(RunPlan.warmUp(regularSpec, RateControl.MAX_WARM_UP), arrivalsUntil(warm));
+        long timeoutNanos = scenario.spec().operationTimeout().toNanos();
+        return warm.thenCompose(
+                        chosen -> polling.until(polling.patience(timeoutNanos), clients::idle))
+                .thenAccept(idle -> {});
+    }
+
+    public boolean hasWarmUp() {
+        return rate != null;
+    }
+
+    /// Empty unless the warm-up has ended.
+    public Optional<ChosenRate> chosenRate() {
+        return Optional.ofNullable(rate).flatMap(RateControl::result);
+    }
+
+    /// Sends the operations of the plan, each at its time after `startedNanos`, until the load is over.
+    void sendPlanned(long startedNanos, CompletableFuture<Void> loadOver) {
+        ofLoad = arrivalsUntil(loadOver);
+        ofLoad.send(scenario.plan().arrivals(), startedNanos);
+    }
+
+    /// Sends further operations from now on, because the planned ones are used up.
+    ///
+    /// @param number of this extension of the load, from 1
+    void sendExtension(int number) {
+        sendUnplanned(RunPlan.moreArrivals(regularSpec, number), arrivalsOfLoad());
+    }
+
+    /// Has the counts of the load. Call it after [#sendPlanned].
+    Arrivals arrivalsOfLoad() {
+        return Objects.requireNonNull(ofLoad);
+    }
+
+    private Arrivals arrivalsUntil(CompletableFuture<Void> end) {
+        return new Arrivals(
+                scenario,
+                clients,
+                keys,
+                new LoadTime(scheduler, end),
+                recoveryWait,
+                readiness.templates(),
+                rate);
+    }
+
+    /// Sends operations that the plan does not list, and has their keys read at the end.
+    private void sendUnplanned(List<Arrival> more, Arrivals arrivals) {
+        for (Arrival arrival : more) {
+            scenario.spec().workload().keys(arrival.operation()).forEach(healing::addFinalReadsOf);
+        }
+        arrivals.send(more, scheduler.nanos());
+    }
+}

@@ -1,0 +1,55 @@
+package dev.ordeal.workloads.run.probes;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.workloads.plan.ProbePlanner;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.run.clients.Clients;
+import dev.ordeal.workloads.run.clients.RecoveryWait;
+import dev.ordeal.workloads.run.control.LoadTime;
+import dev.ordeal.workloads.run.control.RunStop;
+import dev.ordeal.workloads.run.keys.RunKeys;
+import dev.ordeal.workloads.run.recording.Recorder;
+import dev.ordeal.workloads.run.strikes.StrikeProber;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// The probes that the [plan][dev.ordeal.workloads.plan.ProbePlan] of a run asks for: the [StartProbe] and the [StrikeProbes].
+public final class Probes {
+    /// Null if the plan has no probes.
+    private @Nullable StartProbe start;
+
+    /// Null unless its strikes have probes.
+    private @Nullable StrikeProbes strikes;
+
+    public Probes(
+            Scenario scenario,
+            Cluster cluster,
+            Recorder recorder,
+            Clients clients,
+            RunKeys keys,
+            RecoveryWait recovery,
+            RunStop stop) {
+        if (!scenario.rules().probes().sendsProbes()) {
+            return;
+        }
+        ProbeCalls calls = new ProbeCalls(scenario.spec().workload(), cluster, clients, keys);
+        ProbePlanner planner = new ProbePlanner(scenario);
+        start = new StartProbe(calls, scenario.spec().lacking());
+        if (planner.probesStrikes() && !scenario.strikes().isEmpty()) {
+            LoadTime load = new LoadTime(cluster.scheduler(), stop.loadOver());
+            strikes = new StrikeProbes(scenario, planner, cluster, recorder, calls, recovery, load);
+        }
+    }
+
+    /// Sends the first probe, and prepares the keys of the next. Call it when the cluster has given its first answers.
+    public CompletableFuture<Void> runBeforeLoad() {
+        return (start == null ? CompletableFuture.<Void>completedFuture(null) : start.run())
+                .thenCompose(probed -> strikes == null ? completedFuture(null) : strikes.prepare());
+    }
+
+    public StrikeProber ofStrikes() {
+        return strikes == null ? StrikeProber.NONE : strikes;
+    }
+}

@@ -1,0 +1,119 @@
+package dev.ordeal.workloads.run.probes;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.ordeal.checker.reach.Disruption;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.fault.Course;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.plan.Disruptions;
+import dev.ordeal.workloads.plan.ProbePlan;
+import dev.ordeal.workloads.plan.ProbePlanner;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.run.clients.RecoveryWait;
+import dev.ordeal.workloads.run.control.LoadTime;
+import dev.ordeal.workloads.run.recording.Recorder;
+import dev.ordeal.workloads.run.strikes.StrikeProbe;
+import dev.ordeal.workloads.run.strikes.StrikeProber;
+import dev.ordeal.workloads.run.strikes.Strikes;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/// Gives a probe to each strike that isolates a node or crashes all of them, one probe at a time. Most probes take what time their
+/// strike leaves them. A [held strike][ProbePlan#heldStrikes] waits for its probe instead, and the following strikes wait for it.
+final class StrikeProbes implements StrikeProber {
+    private final RunSpec spec;
+    private final Cluster cluster;
+    private final ProbeCalls calls;
+    private final RecoveryWait recovery;
+    private final LoadTime load;
+    private final Disruptions disruptions;
+    private final boolean hasReplicas;
+    private final ProbeTurns turns;
+    private final Isolations isolations;
+    private ProbePlan plan;
+
+    /// The ids of the held strikes that are in the plan and not over.
+    private final Set<Integer> pending = new HashSet<>();
+
+    StrikeProbes(
+            Scenario scenario,
+            ProbePlanner planner,
+            Cluster cluster,
+            Recorder recorder,
+            ProbeCalls calls,
+            RecoveryWait recovery,
+            LoadTime load) {
+        this.spec = scenario.spec();
+        this.plan = scenario.rules().probes();
+        this.cluster = cluster;
+        this.calls = calls;
+        this.recovery = recovery;
+        this.load = load;
+        this.disruptions = new Disruptions(spec.services().nodes());
+        this.hasReplicas = planner.hasReplicas();
+        this.turns = new ProbeTurns(calls, recovery, load, spec.cluster().isRealTime());
+        this.isolations = new Isolations(spec, planner, cluster, recorder, calls, recovery, load);
+        scenario.strikes().stream()
+                .filter(this::isHeld)
+                .forEach(strike -> pending.add(strike.id()));
+    }
+
+    /// Prepares the keys of the first probe. Call it before the load.
+    CompletableFuture<Void> prepare() {
+        return turns.prepareFirstKeys(spec.cluster().healing().toNanos());
+    }
+
+    @Override
+    public void hold(List<Strike> strikes) {
+        plan = plan.holding(strikes);
+    }
+
+    @Override
+    public boolean awaitsHeldStrikes() {
+        return !pending.isEmpty();
+    }
+
+    @Override
+    public void noteOver(Strike strike) {
+        // The load goes on for a moment, so that each node can answer again.
+        var unused =
+                load.waitFor(pending.contains(strike.id()) ? Strikes.REST_NANOS : 0)
+                        .thenRun(() -> pending.remove(strike.id()));
+    }
+
+    private boolean isHeld(Strike strike) {
+        return plan.heldStrikes().contains(strike.id());
+    }
+
+    @Override
+    public CompletableFuture<Void> awaitTurn(Strike strike) {
+        return isHeld(strike) ? turns.awaitFree() : completedFuture(null);
+    }
+
+    @Override
+    public Course aim(Strike strike, Course drawn, Optional<NodeId> leader) {
+        return isHeld(strike) && hasReplicas ? isolations.aim(strike, drawn, leader) : drawn;
+    }
+
+    @Override
+    public StrikeProbe attachTo(Strike strike, Course course) {
+        Disruption disruption = disruptions.classify(strike.fault(), course).orElse(null);
+        boolean isHeld = isHeld(strike);
+        boolean isReady = turns.isFree() && strike.moment() == null && strike.trigger() == null;
+        if (disruption == null
+                || (disruption.kind().isolates() && !hasReplicas)
+                || !(isReady || isHeld)) {
+            return StrikeProbe.NONE;
+        }
+        ProbeTurns.Turn turn = turns.begin(isHeld, isHeld && plan.awaitsFailover());
+        return disruption.kind().isolates()
+                ? isolations.newProbe(turn, strike, disruption)
+                : new CrashProbe(turn, cluster, calls, recovery, load);
+    }
+}

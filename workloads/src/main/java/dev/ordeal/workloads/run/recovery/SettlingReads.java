@@ -1,0 +1,140 @@
+package dev.ordeal.workloads.run.recovery;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.bounds.Exhausted;
+import dev.ordeal.checker.data.StaleReadsCheck;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.lag.FinalRound;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.run.clients.Clients;
+import dev.ordeal.workloads.run.control.Polling;
+import dev.ordeal.workloads.run.recording.Recorder;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The final reads of registers. It reads every key from every node, and reads a key again after growing pauses until it
+/// has settled or the time is over.
+public final class SettlingReads {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long FIRST_PAUSE_NANOS = SECOND / 4;
+
+    /// If reads must not lag, different answers are a violation already. Waiting only shows whether a value is gone.
+    private static final long DIFFERENCE_NANOS = 5 * SECOND;
+
+    /// If reads may lag, a node that refuses them may be catching up, and is asked for this long.
+    private static final long REFUSAL_NANOS = 3 * SECOND;
+
+    /// The bound of the check between two rounds. It counts steps, so that a simulation does not depend on the machine.
+    private static final long MAX_STEPS = 20_000_000;
+
+    private final Cluster cluster;
+    private final Scheduler scheduler;
+    private final Polling polling;
+    private final Clients clients;
+    private final Recorder recorder;
+    private final long healingNanos;
+    private final long stalledNanos;
+    private final Set<String> answeredKeys = new HashSet<>();
+
+    /// Null unless reads may lag. Then even nodes that agree may all be behind, which only the check can tell.
+    private final @Nullable LagCheck lagCheck;
+
+    private record LagCheck(String name, Supplier<History> history) {
+        Predicate<String> unsettledKeys() {
+            Bounds bounds = Bounds.defaults().withSteps(MAX_STEPS).withExplainTime(Duration.ZERO);
+            try {
+                return StaleReadsCheck.unsettledKeys(name, history.get(), bounds)::contains;
+            } catch (Exhausted e) {
+                return key -> true;
+            }
+        }
+    }
+
+    public SettlingReads(
+            Scenario scenario,
+            Cluster cluster,
+            Clients clients,
+            Recorder recorder,
+            long healingNanos) {
+        this.cluster = cluster;
+        this.scheduler = cluster.scheduler();
+        this.polling = new Polling(scheduler);
+        this.clients = clients;
+        this.recorder = recorder;
+        this.healingNanos = healingNanos;
+        this.stalledNanos = scenario.spec().operationTimeout().toNanos() + 5 * SECOND;
+        this.lagCheck =
+                scenario.staleReadsCheck()
+                        .map(name -> new LagCheck(name, recorder.keepEvents()))
+                        .orElse(null);
+    }
+
+    /// Completes with the keys for which some node has answered.
+    public CompletableFuture<Set<String>> run(List<Operation> reads) {
+        return read(reads)
+                .thenCompose(first -> readAgain(reads, first, scheduler.nanos(), 0))
+                .thenApply(settled -> answeredKeys);
+    }
+
+    /// @param sinceNanos the end of the first round, which may have taken long
+    /// @param waitedNanos how long after that the last round began
+    private CompletableFuture<Void> readAgain(
+            List<Operation> reads, ReadRound last, long sinceNanos, long waitedNanos) {
+        List<Operation> unsettled =
+                waitedNanos >= healingNanos
+                        ? List.of()
+                        : reads.stream().filter(isUnsettled(last, waitedNanos)).toList();
+        if (unsettled.isEmpty()) {
+            return completedFuture(null);
+        }
+        long elapsed = scheduler.nanos() - sinceNanos;
+        long pause = Math.max(FIRST_PAUSE_NANOS, Math.min(2 * elapsed, healingNanos - elapsed));
+        return FinalRounds.sleep(cluster, Duration.ofNanos(pause))
+                .thenCompose(slept -> read(unsettled))
+                .thenCompose(round -> readAgain(unsettled, round, sinceNanos, elapsed + pause));
+    }
+
+    private Predicate<Operation> isUnsettled(ReadRound last, long waitedNanos) {
+        if (lagCheck != null) {
+            Predicate<String> keys = lagCheck.unsettledKeys();
+            return read -> last.answers(read).isEmpty() || keys.test(read.requiredKey());
+        }
+        return read ->
+                !answeredKeys.contains(read.requiredKey())
+                        || (last.answers(read).size() > 1 && waitedNanos < DIFFERENCE_NANOS);
+    }
+
+    private CompletableFuture<ReadRound> read(List<Operation> reads) {
+        List<NodeId> nodes =
+                cluster.clientNodes().stream()
+                        .filter(node ->
+                                !cluster.lost().contains(node)
+                                        && cluster.serves(node, Operation.READ))
+                        .toList();
+        recorder.add(FinalRound::beginningAt);
+        ReadRound round =
+                new ReadRound(
+                        clients, scheduler, nodes, reads, lagCheck == null ? 0 : REFUSAL_NANOS);
+        return polling.until(
+                        now -> now - round.lastCompletionNanos() >= stalledNanos, round::advance)
+                .thenApply(complete -> {
+                    round.stop();
+                    reads.stream()
+                            .filter(read -> !round.answers(read).isEmpty())
+                            .forEach(read -> answeredKeys.add(read.requiredKey()));
+                    return round;
+                });
+    }
+}
