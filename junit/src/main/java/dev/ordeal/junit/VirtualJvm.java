@@ -1,5 +1,6 @@
 package dev.ordeal.junit;
 
+import static dev.ordeal.checker.io.Json.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.virtual.agent.ChildJvm;
@@ -55,7 +56,7 @@ final class VirtualJvm {
             Process jvm = process == null || !process.isAlive() ? start(wanted) : process;
             process = jvm;
             Writer requests = jvm.outputWriter(UTF_8);
-            requests.write(VirtualTest.JSON.writeValueAsString(request) + "\n");
+            requests.write(JSON.writeValueAsString(request) + "\n");
             requests.flush();
             String line = jvm.inputReader(UTF_8).readLine();
             if (line == null) {
@@ -63,7 +64,7 @@ final class VirtualJvm {
                         "the JVM that runs repeatable tests ended, with code %s; its last output is above"
                                 .formatted(jvm.waitFor()));
             }
-            return VirtualTest.JSON.readValue(line, Reply.class);
+            return JSON.readValue(line, Reply.class);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

@@ -1,8 +1,8 @@
 package dev.ordeal.junit;
 
+import static dev.ordeal.checker.io.Json.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.virtual.agent.Debugger;
 import dev.ordeal.virtual.agent.Race;
@@ -43,8 +43,6 @@ final class VirtualTest {
 
     /// Far from the seeds that users try.
     private static final long FIRST_FURTHER_SCHEDULE = 1_000_000_000;
-
-    static final ObjectMapper JSON = new ObjectMapper();
 
     /// Why tests have a [BareLifeCycle], by their ids.
     private static final Map<String, Throwable> FAILED_EXTENSIONS = new HashMap<>();

@@ -1,8 +1,9 @@
 package dev.ordeal.checker.commit;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.HistoryFormatException;
 import java.io.BufferedReader;
@@ -178,7 +179,6 @@ public record NodeStreams(
             List<String> notes,
             List<String> damages,
             Consumer<JsonNode> sink) {
-        ObjectMapper mapper = new ObjectMapper();
         var decoder =
                 StandardCharsets.UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
         try (var reader = new BufferedReader(new InputStreamReader(in, decoder))) {
@@ -190,12 +190,12 @@ public record NodeStreams(
                 if (line.isBlank()) {
                     continue;
                 }
-                JsonNode json = parse(mapper, line);
+                JsonNode json = parse(line);
                 if (json == null) {
                     // A killed node leaves a torn line. After the restart it continues on the same
                     // line or on the next one.
                     int next = line.indexOf("{\"node\"", 1);
-                    json = next < 0 ? null : parse(mapper, line.substring(next));
+                    json = next < 0 ? null : parse(line.substring(next));
                     if (torn > 0) {
                         damages.add("%s: line %s is not readable".formatted(name, torn));
                     }
@@ -223,9 +223,9 @@ public record NodeStreams(
         }
     }
 
-    private static @Nullable JsonNode parse(ObjectMapper mapper, String line) {
+    private static @Nullable JsonNode parse(String line) {
         try {
-            JsonNode json = mapper.readTree(line);
+            JsonNode json = JSON.readTree(line);
             return json.isObject() ? json : null;
         } catch (JacksonException e) {
             return null;

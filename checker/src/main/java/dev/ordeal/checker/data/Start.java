@@ -1,8 +1,9 @@
 package dev.ordeal.checker.data;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.history.Before;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Values;
@@ -19,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 /// A history and its check, where the name of the check says what each key held before the first operation: `linearizable kv from
 /// {"a": 1}`. The history then begins so, and the check is that of the model alone.
 public record Start(String check, History history) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /// The operations that write a value.
     private static final List<String> WRITES = List.of("put", "write");
 

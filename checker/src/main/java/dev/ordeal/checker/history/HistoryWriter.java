@@ -1,7 +1,8 @@
 package dev.ordeal.checker.history;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.api.Internal;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// Writes our own history format during a run: one JSON object in each line. Each line goes to the operating system at once, so a
 /// killed run loses at most the end of its last line.
 public final class HistoryWriter implements HistoryLog, AutoCloseable {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int USUAL_LINE_LENGTH = 160;
 
     private final OutputStream out;
@@ -181,7 +181,7 @@ public final class HistoryWriter implements HistoryLog, AutoCloseable {
         } else if (value instanceof Long number) {
             line.append(number.longValue());
         } else {
-            line.append(MAPPER.writeValueAsString(value));
+            line.append(JSON.writeValueAsString(value));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.checker.history;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.ordeal.checker.io.Json.JSON;
+
 import dev.ordeal.checker.io.NotTextException;
 import dev.ordeal.checker.io.TextFiles;
 import io.airlift.compress.MalformedInputException;
@@ -116,7 +117,6 @@ record PlainFile(Path path, boolean copied) implements AutoCloseable {
 
     /// Copies the objects of a file, with a name for its client that no other file has.
     private static void writeAs(String name, Path file, OutputStream out) throws IOException {
-        ObjectMapper json = new ObjectMapper();
         var origins = Formats.FOREIGN.origins();
         JsonObjects.read(
                 file,
@@ -131,7 +131,7 @@ record PlainFile(Path path, boolean copied) implements AutoCloseable {
                     object.forEach(named::putIfAbsent);
                     try {
                         out.write(
-                                (json.writeValueAsString(named) + "\n")
+                                (JSON.writeValueAsString(named) + "\n")
                                         .getBytes(StandardCharsets.UTF_8));
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);

@@ -1,8 +1,8 @@
 package dev.ordeal.checker.history;
 
+import static dev.ordeal.checker.io.Json.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -24,7 +24,6 @@ final class RenamedFile {
     /// A title and empty rows may stand above the names of the columns.
     private static final int MAX_HEADER_LINE = 5;
 
-    private final ObjectMapper json = new ObjectMapper();
     private final FieldRoles roles;
     private final Writer out;
     private long line = 1;
@@ -86,7 +85,7 @@ final class RenamedFile {
             for (; line < number; line++) {
                 out.write('\n');
             }
-            out.write(json.writeValueAsString(object));
+            out.write(JSON.writeValueAsString(object));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

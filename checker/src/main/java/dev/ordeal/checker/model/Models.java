@@ -1,8 +1,8 @@
 package dev.ordeal.checker.model;
 
+import static dev.ordeal.checker.io.Json.EXACT_JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Values;
 import java.util.List;
@@ -19,11 +19,6 @@ public final class Models {
 
     /// After [#FROM], says that a map has the initial value of each key.
     public static final String KEYS = "keys ";
-
-    private static final ObjectMapper JSON =
-            new ObjectMapper()
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     private static final List<Model<?>> ALL =
             List.of(
@@ -111,7 +106,7 @@ public final class Models {
     private static Object typed(String text) {
         try {
             Values values = new Values();
-            return values.get(values.of(JSON.readValue(text, Object.class)), Absent.ABSENT);
+            return values.get(values.of(EXACT_JSON.readValue(text, Object.class)), Absent.ABSENT);
         } catch (JsonProcessingException noJson) {
             return text;
         }

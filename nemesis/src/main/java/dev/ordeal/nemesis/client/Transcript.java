@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.client;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.ordeal.checker.io.Json.JSON;
+
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.Result;
@@ -26,7 +27,6 @@ public final class Transcript {
     /// @param isAnswered whether it was done or refused
     public record Entry(String name, String heading, List<String> lines, boolean isAnswered) {}
 
-    private final ObjectMapper json = new ObjectMapper();
     private final List<Entry> entries = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
     private final Set<String> secrets = new TreeSet<>();
@@ -69,7 +69,7 @@ public final class Transcript {
     }
 
     public void addValue(String label, @Nullable Object value) {
-        add(label + " = " + json.valueToTree(value));
+        add(label + " = " + JSON.valueToTree(value));
     }
 
     public synchronized void addSecret(String secret) {
@@ -83,7 +83,7 @@ public final class Transcript {
                         + (operation.key() == null ? "" : " " + operation.key())
                         + (operation.argument() == null
                                 ? ""
-                                : " " + json.valueToTree(operation.argument()));
+                                : " " + JSON.valueToTree(operation.argument()));
         if (!entries.isEmpty()
                 && !entries.getLast().isAnswered
                 && entries.getLast().heading.equals(heading)) {
@@ -93,7 +93,7 @@ public final class Transcript {
                 switch (completion) {
                     case Completion.Ok done ->
                             done.seen() instanceof Result.Value(var value)
-                                    ? "done: " + json.valueToTree(value)
+                                    ? "done: " + JSON.valueToTree(value)
                                     : "done";
                     case Completion.Refused refused -> "refused";
                     case Completion.Failed(String why) -> "NOT DONE: " + why;

@@ -1,7 +1,8 @@
 package dev.ordeal.nemesis.docker;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Command;
 import dev.ordeal.nemesis.cluster.LocalShell;
@@ -127,7 +128,7 @@ final class CommandEngine implements ContainerEngine {
                         "--format={{json .}}");
         List<Event> events = new ArrayList<>();
         for (String line : lines.lines().toList()) {
-            JsonNode event = new ObjectMapper().readTree(line);
+            JsonNode event = JSON.readTree(line);
             events.add(
                     new Event(
                             Instant.EPOCH.plusNanos(event.path("timeNano").asLong()),

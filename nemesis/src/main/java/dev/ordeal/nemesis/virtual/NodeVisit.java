@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.virtual;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.ordeal.checker.io.Json.JSON;
+
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
@@ -35,7 +36,6 @@ public record NodeVisit(long atNanos, String node, List<String> command) {
 
     private static final String REQUEST = "request.json";
     private static final String ANSWER = "answer.json";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// What the visit found.
     ///

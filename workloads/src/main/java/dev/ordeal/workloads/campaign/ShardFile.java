@@ -1,10 +1,11 @@
 package dev.ordeal.workloads.campaign;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.results.record.Folders;
 import java.io.IOException;
@@ -23,7 +24,6 @@ public record ShardFile(String command, Shard shard, JsonNode work, JsonNode res
     private static final int VERSION = 3;
 
     private static final String VERSION_FIELD = "formatVersion";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     public static ShardFile of(String command, Shard shard, Object work, Object results) {
         return new ShardFile(command, shard, JSON.valueToTree(work), JSON.valueToTree(results));

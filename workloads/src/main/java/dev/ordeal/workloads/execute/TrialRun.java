@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.execute;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.ordeal.checker.io.Json.JSON;
+
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
@@ -94,10 +95,8 @@ public final class TrialRun {
                     history,
                     StandardCopyOption.REPLACE_EXISTING);
             Trial.Report report =
-                    new ObjectMapper()
-                            .readValue(
-                                    jvm.lastTry().path().resolve(REPORT).toFile(),
-                                    Trial.Report.class);
+                    JSON.readValue(
+                            jvm.lastTry().path().resolve(REPORT).toFile(), Trial.Report.class);
             return new Trial.Report(
                     report.entries(),
                     report.checks(),
@@ -114,9 +113,7 @@ public final class TrialRun {
     static void runInside(Scenario plan, Cluster cluster, EventLoop loop) throws IOException {
         Files.write(
                 InsideRun.FOLDER.resolve(REPORT),
-                new ObjectMapper()
-                        .writeValueAsBytes(
-                                new Trial(plan, cluster, loop)
-                                        .run(InsideRun.FOLDER.resolve(HISTORY))));
+                JSON.writeValueAsBytes(
+                        new Trial(plan, cluster, loop).run(InsideRun.FOLDER.resolve(HISTORY))));
     }
 }

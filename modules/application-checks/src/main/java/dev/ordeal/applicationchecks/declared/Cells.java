@@ -1,8 +1,9 @@
 package dev.ordeal.applicationchecks.declared;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Result;
 import java.math.BigDecimal;
@@ -22,7 +23,6 @@ final class Cells {
     static final String KEY = "key";
     static final String VALUE = "value";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\{\\w+})}|\\{([A-Za-z]\\w*)}");
     private static final int MAX_SHOWN = 200;
 

@@ -1,7 +1,8 @@
 package dev.ordeal.applicationchecks.serial;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import dev.ordeal.applicationchecks.serial.KeyHistory.Actor;
@@ -33,8 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Collects the operations of each serial episode of a history.
 final class KeyHistoryReader {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /// With these, a proxy says that the application did not answer.
     private static final Set<Integer> NO_ANSWER = Set.of(0, 502, 503, 504);
 

@@ -1,7 +1,8 @@
 package dev.ordeal.applicationchecks.serial;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -12,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 /// Converts the results of a history's reads to JSON trees in which equal parts are one node. A read often lists the same rows in each of
 /// hundreds of episodes, and [StateReader] then walks them only once.
 final class SharedTrees {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final Map<@Nullable Object, JsonNode> trees = new HashMap<>();
     private final IdentityHashMap<JsonNode, Boolean> namesKey = new IdentityHashMap<>();
 

@@ -1,8 +1,8 @@
 package dev.ordeal.benchmarks.cli;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.ordeal.lab.scoreboard.OurService;
 import dev.ordeal.lab.swarm.UsualWork;
 import dev.ordeal.search.Search;
@@ -30,9 +30,6 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class WorkBench implements Callable<Integer> {
-    private static final ObjectMapper JSON =
-            new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
-
     @Spec private CommandSpec command;
 
     @Option(
@@ -48,7 +45,9 @@ public final class WorkBench implements Callable<Integer> {
         for (Workload workload : OurService.workloads()) {
             work.put(workload.name(), OurService.work(coverage(workload)));
         }
-        command.commandLine().getOut().println(JSON.writeValueAsString(work));
+        command.commandLine()
+                .getOut()
+                .println(JSON.writerWithDefaultPrettyPrinter().writeValueAsString(work));
         return 0;
     }
 

@@ -1,10 +1,10 @@
 package dev.ordeal.benchmarks.realbugs;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.ordeal.results.record.OrdealBuild;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,9 +29,6 @@ public record Board(
         List<Result> results,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<ExploredResult> explored,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> releases) {
-    private static final ObjectMapper JSON =
-            new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
-
     public Board {
         results = List.copyOf(results);
         explored = List.copyOf(explored);
@@ -59,7 +56,8 @@ public record Board(
     }
 
     public void write(Path file) throws IOException {
-        Files.writeString(file, JSON.writeValueAsString(this) + "\n");
+        Files.writeString(
+                file, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
     }
 
     /// The same board with a newer result for one bug. A side that was not run this time keeps its earlier result.

@@ -1,7 +1,8 @@
 package dev.ordeal.benchmarks.realbugs;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.benchmarks.realbugs.ExploredBug.Release;
 import dev.ordeal.benchmarks.realbugs.ExploredResult.Hunt;
 import dev.ordeal.checker.linear.Plural;
@@ -29,7 +30,6 @@ import java.util.stream.Stream;
 final class ResumedSearch {
     private static final Map<String, String> ON_PATH =
             Map.of("etcd", "etcd", "redis", "redis-server");
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// @param symptom the number of nodes and the cause: `3 nodes, linearizable register: stale read`
     private record Finding(String symptom, Path run, long cpuSeconds, int tries) {}

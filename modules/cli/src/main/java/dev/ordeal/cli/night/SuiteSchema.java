@@ -1,7 +1,8 @@
 package dev.ordeal.cli.night;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +16,7 @@ public final class SuiteSchema {
     public static String json(CommandLine ordeal) throws IOException {
         JsonNode schema;
         try (InputStream in = SuiteSchema.class.getResourceAsStream("suite.schema.json")) {
-            schema = new ObjectMapper().readTree(in);
+            schema = JSON.readTree(in);
         }
         for (Campaign.Kind kind : Campaign.Kind.values()) {
             CommandLine command = ordeal.getSubcommands().get(kind.command());

@@ -1,6 +1,7 @@
 package dev.ordeal.cli.results;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.ordeal.checker.io.Json.JSON;
+
 import dev.ordeal.cli.terminal.Table;
 import dev.ordeal.results.report.files.RunSummary;
 import dev.ordeal.results.report.files.RunSummary.Measured;
@@ -12,8 +13,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 public final class RunTable {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /// For what was not measured.
     static final String NONE = "–";
 

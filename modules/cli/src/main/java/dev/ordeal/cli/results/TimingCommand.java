@@ -1,7 +1,8 @@
 package dev.ordeal.cli.results;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
@@ -133,7 +134,7 @@ public final class TimingCommand extends OrdealCommand {
             out.println(table(run, window));
             boolean isJudged = Files.exists(run.verdict());
             String json = isJudged ? Files.readString(run.verdict()) : "{}";
-            JsonNode verdict = new ObjectMapper().readTree(json);
+            JsonNode verdict = JSON.readTree(json);
             String label = verdict.path("verdict").asText("not checked").toUpperCase(Locale.ROOT);
             judged.row(name, label, verdict.path("sentence").asText());
         }

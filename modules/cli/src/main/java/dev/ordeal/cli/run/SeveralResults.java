@@ -1,6 +1,7 @@
 package dev.ordeal.cli.run;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.cli.results.FaultTotals;
@@ -34,7 +35,6 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
     record Rest(ExitCode code, String why) {}
 
     static final String WHY_NOT = "whyNotRun";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// The user has named each seed, so each run that counts must be valid.
     private static final Tally.Thresholds NEEDED = new Tally.Thresholds(1, 1, 0, OptionalInt.of(0));

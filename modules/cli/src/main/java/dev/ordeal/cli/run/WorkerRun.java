@@ -1,10 +1,10 @@
 package dev.ordeal.cli.run;
 
+import static dev.ordeal.checker.io.Json.JSON;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.results.site.Run;
 import dev.ordeal.workloads.campaign.Campaign;
@@ -24,7 +24,6 @@ import java.util.List;
 /// @param folder the current folder of the run, which is created; relative paths begin there
 record WorkerRun(Class<?> ordeal, String folder, List<String> arguments)
         implements Campaign.Unit<WorkerRun.Outcome> {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String USER = System.getProperty("user.name");
     private static final Path LOCK =
             Path.of(System.getProperty("java.io.tmpdir"), "ordeal-run-" + USER + ".lock");

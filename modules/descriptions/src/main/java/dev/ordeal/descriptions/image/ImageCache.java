@@ -1,6 +1,5 @@
 package dev.ordeal.descriptions.image;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.descriptions.fetch.Fetched;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,8 +23,6 @@ import java.util.Optional;
 /// - `names/DIGEST`: what a name meant when it was last looked up
 /// - `partial`: unfinished work, guarded by `partial.lock`
 record ImageCache(Path directory) {
-    static final ObjectMapper JSON = new ObjectMapper();
-
     interface Filling {
         void into(Path emptyDirectory) throws IOException;
     }

@@ -1,5 +1,7 @@
 package dev.ordeal.descriptions.image;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.nemesis.system.HealthCheck;
 import java.io.IOException;
@@ -30,7 +32,7 @@ public record ImageConfig(
             String stopSignal) {}
 
     static ImageConfig parse(String json) throws IOException {
-        JsonNode image = ImageCache.JSON.readTree(json);
+        JsonNode image = JSON.readTree(json);
         JsonNode config = image.path("config");
         return new ImageConfig(
                 image.path("os").asText() + "/" + image.path("architecture").asText(),

@@ -1,5 +1,7 @@
 package dev.ordeal.descriptions.image;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import dev.ordeal.descriptions.fetch.Fetched;
 import dev.ordeal.descriptions.image.SavedImages.Saved;
 import dev.ordeal.descriptions.image.UnpackedImage.MountPoint;
@@ -137,11 +139,11 @@ public final class Images {
                 new TreeMap<>(Files.readAttributes(archive, "unix:dev,ino,size,ctime")).toString();
         Optional<String> known = cache.recall(version);
         if (known.isPresent()) {
-            return List.of(ImageCache.JSON.readValue(known.get(), Saved[].class));
+            return List.of(JSON.readValue(known.get(), Saved[].class));
         }
         notes.accept("unpacking " + archive.getFileName() + ", once");
         List<Saved> images = SavedImages.read(archive, cache);
-        cache.remember(version, ImageCache.JSON.writeValueAsString(images));
+        cache.remember(version, JSON.writeValueAsString(images));
         return images;
     }
 

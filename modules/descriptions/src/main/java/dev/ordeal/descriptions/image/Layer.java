@@ -1,5 +1,7 @@
 package dev.ordeal.descriptions.image;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import dev.ordeal.nemesis.system.Container.Owner;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,7 +65,7 @@ record Layer(Path directory) {
                 "sha256:" + HexFormat.of().formatHex(digested.getMessageDigest().digest()))) {
             throw new IOException("the layer " + digest + " is damaged");
         }
-        ImageCache.JSON.writeValue(directory.resolve(ENTRIES).toFile(), entries);
+        JSON.writeValue(directory.resolve(ENTRIES).toFile(), entries);
     }
 
     private static Entry entry(TarArchiveEntry entry) {
@@ -87,8 +89,7 @@ record Layer(Path directory) {
     }
 
     List<Entry> entries() throws IOException {
-        return List.of(
-                ImageCache.JSON.readValue(directory.resolve(ENTRIES).toFile(), Entry[].class));
+        return List.of(JSON.readValue(directory.resolve(ENTRIES).toFile(), Entry[].class));
     }
 
     Path content(int number) {

@@ -1,5 +1,7 @@
 package dev.ordeal.descriptions.image;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.airlift.compress.MalformedInputException;
 import io.airlift.compress.zstd.ZstdInputStream;
@@ -57,7 +59,7 @@ final class SavedImages {
 
     private List<Saved> all() throws IOException {
         List<Saved> images = new ArrayList<>();
-        for (JsonNode image : ImageCache.JSON.readTree(text("manifest.json"))) {
+        for (JsonNode image : JSON.readTree(text("manifest.json"))) {
             String config = text(image.path("Config").asText());
             List<String> digests = ImageConfig.parse(config).layers();
             for (int i = 0; i < digests.size(); i++) {

@@ -1,5 +1,7 @@
 package dev.ordeal.descriptions.image;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import dev.ordeal.descriptions.image.Layer.EntryType;
 import dev.ordeal.nemesis.system.Container.Owner;
 import java.io.IOException;
@@ -32,8 +34,7 @@ public record UnpackedImage(Path root, Index index) {
     static UnpackedImage read(Path directory) throws IOException {
         return new UnpackedImage(
                 directory.resolve("root"),
-                ImageCache.JSON.readValue(
-                        Files.readString(directory.resolve("index.json")), Index.class));
+                JSON.readValue(Files.readString(directory.resolve("index.json")), Index.class));
     }
 
     static void write(Path directory, ImageCache cache, String id, List<MountPoint> mountPoints)
@@ -68,7 +69,7 @@ public record UnpackedImage(Path root, Index index) {
         }
         tree.writeTo(directory.resolve("root"));
         Accounts accounts = new Accounts(tree.text("/etc/passwd"), tree.text("/etc/group"));
-        ImageCache.JSON.writeValue(
+        JSON.writeValue(
                 directory.resolve("index.json").toFile(),
                 new Index(id, config, accounts, tree.owners(), resolved));
     }

@@ -1,5 +1,7 @@
 package dev.ordeal.descriptions.operations;
 
+import static dev.ordeal.checker.io.Json.EXACT_JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -254,7 +256,7 @@ public record HttpCall(
 
     private static boolean isCompleteJson(String body) {
         try {
-            return !Variables.JSON.readTree(body).isMissingNode();
+            return !EXACT_JSON.readTree(body).isMissingNode();
         } catch (JsonProcessingException e) {
             return false;
         }
@@ -297,7 +299,7 @@ public record HttpCall(
             variables.put(
                     Variables.VERSION,
                     reading.version.startsWith("/")
-                            ? Variables.JSON.convertValue(
+                            ? EXACT_JSON.convertValue(
                                     parsed(response.body())
                                             .at(variables.fillPointer(reading.version)),
                                     Object.class)
@@ -315,13 +317,13 @@ public record HttpCall(
         return Completion.saw(
                 reading.isBase64 && result.isTextual()
                         ? JsonApi.text(result)
-                        : Variables.JSON.convertValue(result, Object.class));
+                        : EXACT_JSON.convertValue(result, Object.class));
     }
 
     /// A body that is no JSON is a text, and an empty one is missing.
     static JsonNode parsed(String body) {
         try {
-            return Variables.JSON.readTree(body);
+            return EXACT_JSON.readTree(body);
         } catch (JsonProcessingException e) {
             return TextNode.valueOf(body.stripTrailing());
         }

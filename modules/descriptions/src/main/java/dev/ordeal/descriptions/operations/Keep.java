@@ -1,5 +1,7 @@
 package dev.ordeal.descriptions.operations;
 
+import static dev.ordeal.checker.io.Json.EXACT_JSON;
+
 import dev.ordeal.systems.http.CookieJar;
 import dev.ordeal.systems.http.HttpSession;
 import java.util.Objects;
@@ -31,7 +33,7 @@ public record Keep(Source source, String place, @Nullable Pattern pattern) {
                     case JSON ->
                             Optional.of(HttpCall.parsed(response.body()).at(place))
                                     .filter(found -> !found.isMissingNode())
-                                    .map(found -> Variables.JSON.convertValue(found, Object.class));
+                                    .map(found -> EXACT_JSON.convertValue(found, Object.class));
                     case HEADER ->
                             Optional.ofNullable(
                                     place.equalsIgnoreCase("Set-Cookie") && pattern != null

@@ -1,5 +1,7 @@
 package dev.ordeal.descriptions.operations;
 
+import static dev.ordeal.checker.io.Json.EXACT_JSON;
+
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
@@ -46,7 +48,7 @@ final class NextPage {
             value =
                     Optional.of(HttpCall.parsed(response.body()).at(place))
                             .filter(found -> !found.isMissingNode() && !found.isBoolean())
-                            .map(found -> Variables.JSON.convertValue(found, Object.class));
+                            .map(found -> EXACT_JSON.convertValue(found, Object.class));
         } else if (place.equalsIgnoreCase("Link")) {
             value =
                     LINK.matcher(response.headers().getOrDefault(place, ""))

@@ -1,5 +1,7 @@
 package dev.ordeal.descriptions.operations;
 
+import static dev.ordeal.checker.io.Json.EXACT_JSON;
+
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -211,11 +213,11 @@ final class PageReader {
     }
 
     private Object fieldOfLast(List<?> page) throws IOException {
-        JsonNode field = Variables.JSON.valueToTree(page).get(page.size() - 1).at(pages.place());
+        JsonNode field = EXACT_JSON.valueToTree(page).get(page.size() - 1).at(pages.place());
         if (field.isMissingNode() || field.isNull()) {
             throw new IOException("the last row has no " + pages.place());
         }
-        return Variables.JSON.convertValue(field, Object.class);
+        return EXACT_JSON.convertValue(field, Object.class);
     }
 
     private boolean isInBody() {
@@ -251,7 +253,7 @@ final class PageReader {
             throw new IOException("the body of the request has no object for " + pages.param());
         }
         body.withObject(place.head())
-                .set(place.last().getMatchingProperty(), Variables.JSON.valueToTree(value));
+                .set(place.last().getMatchingProperty(), EXACT_JSON.valueToTree(value));
         String type = request.headers().getOrDefault(RequestBody.CONTENT_TYPE, "");
         return new HttpSession.Request(
                 request.method(),

@@ -1,5 +1,6 @@
 package dev.ordeal.descriptions.operations;
 
+import static dev.ordeal.checker.io.Json.EXACT_JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -124,7 +125,7 @@ public record RequestBody(JsonNode template, List<Part> parts, boolean isCompres
 
     /// The quotes around a text are the user's.
     private static String inJson(@Nullable Object value) {
-        String json = Variables.JSON.valueToTree(value).toString();
+        String json = EXACT_JSON.valueToTree(value).toString();
         return value instanceof String ? json.substring(1, json.length() - 1) : json;
     }
 }

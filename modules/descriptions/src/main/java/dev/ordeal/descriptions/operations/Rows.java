@@ -1,5 +1,7 @@
 package dev.ordeal.descriptions.operations;
 
+import static dev.ordeal.checker.io.Json.EXACT_JSON;
+
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.sql.Array;
 import java.sql.ResultSet;
@@ -51,7 +53,7 @@ record Rows(
             case null -> null;
             case Number number -> number;
             case Boolean truth -> truth;
-            case Array array -> Variables.JSON.convertValue(array.getArray(), List.class);
+            case Array array -> EXACT_JSON.convertValue(array.getArray(), List.class);
             default -> result.getString(column);
         };
     }

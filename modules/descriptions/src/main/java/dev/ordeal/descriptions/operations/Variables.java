@@ -1,9 +1,8 @@
 package dev.ordeal.descriptions.operations;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
+import static dev.ordeal.checker.io.Json.EXACT_JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.applicationchecks.declared.RequestTemplates;
 import dev.ordeal.applicationchecks.serial.SerialKeys;
@@ -33,13 +32,6 @@ public final class Variables {
     public static final String EXPECTED = "expected";
     public static final String VERSION = "version";
     public static final String UUID = "uuid";
-
-    static final ObjectMapper JSON =
-            JsonMapper.builder()
-                    .enable(
-                            DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
-                            DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                    .build();
 
     private static final Pattern PLACEHOLDER = RequestTemplates.PLACEHOLDER;
 
@@ -136,7 +128,7 @@ public final class Variables {
     /// Fills all texts of a JSON value. One that is only a placeholder gets the type of its value.
     JsonNode fill(JsonNode template) {
         if (template.isObject()) {
-            ObjectNode object = JSON.createObjectNode();
+            ObjectNode object = EXACT_JSON.createObjectNode();
             template.properties()
                     .forEach(field ->
                             object.set(
@@ -144,14 +136,16 @@ public final class Variables {
             return object;
         }
         if (template.isArray()) {
-            return JSON.createArrayNode().addAll(template.valueStream().map(this::fill).toList());
+            return EXACT_JSON
+                    .createArrayNode()
+                    .addAll(template.valueStream().map(this::fill).toList());
         }
         if (!template.isTextual()) {
             return template;
         }
         Matcher whole = PLACEHOLDER.matcher(template.asText());
         boolean isOneValue = whole.matches() && whole.group("name") != null;
-        return JSON.valueToTree(
+        return EXACT_JSON.valueToTree(
                 isOneValue ? value(whole) : fill(template.asText(), Variables::text));
     }
 
@@ -186,7 +180,7 @@ public final class Variables {
             case null -> "";
             case String text -> text;
             default -> {
-                JsonNode json = JSON.valueToTree(value);
+                JsonNode json = EXACT_JSON.valueToTree(value);
                 yield json.canConvertToLong() && json.canConvertToExactIntegral()
                         ? Long.toString(json.longValue())
                         : json.toString();

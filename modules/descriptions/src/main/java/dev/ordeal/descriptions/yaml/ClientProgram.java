@@ -1,11 +1,11 @@
 package dev.ordeal.descriptions.yaml;
 
+import static dev.ordeal.checker.io.Json.JSON;
 import static java.lang.ProcessBuilder.Redirect.appendTo;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.RunThreads;
@@ -56,7 +56,6 @@ final class ClientProgram implements AutoCloseable {
 
     private static final Duration RESTART_PAUSE = Duration.ofMillis(500);
     private static final Duration FAREWELL = Duration.ofSeconds(1);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final List<String> command;
     private final Path here;

@@ -1,8 +1,9 @@
 package dev.ordeal.descriptions.yaml;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.descriptions.yaml.StepText.Reader;
 import dev.ordeal.nemesis.Closest;
 import dev.ordeal.nemesis.fault.Faults;
@@ -30,8 +31,6 @@ import java.util.stream.Stream;
 
 /// Reads the faults under the key `faults`. A step is a word (`kill`), a command (`[pg_ctl, promote]`), or a map with one action.
 final class FaultReader {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// The actions that can be written as a single word.
     private static final List<String> WORDS =

@@ -1,8 +1,9 @@
 package dev.ordeal.descriptions.yaml;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.ordeal.descriptions.yaml.LeaderAnswer.Meaning;
 import dev.ordeal.nemesis.NodeId;
@@ -23,8 +24,6 @@ import java.util.stream.Stream;
 /// @param id the ID of the node that answers, for IDs that the system makes up
 record LeaderFormat(String result, String term, String id) {
     static final LeaderFormat DEFAULT = new LeaderFormat("", "", "");
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private static final Pattern YES =
             Pattern.compile(

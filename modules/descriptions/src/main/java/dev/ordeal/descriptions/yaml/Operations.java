@@ -1,7 +1,8 @@
 package dev.ordeal.descriptions.yaml;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.descriptions.operations.BuiltIn;
 import dev.ordeal.descriptions.operations.Call;
 import dev.ordeal.descriptions.operations.DescribedOperation;
@@ -343,10 +344,9 @@ final class Operations {
         } else if (typed.isArray()
                 && !typed.isEmpty()
                 && typed.valueStream().noneMatch(JsonNode::isNull)) {
-            ObjectMapper json = new ObjectMapper();
             return new OwnLoad.Drawn.OneOf(
                     typed.valueStream()
-                            .map(choice -> json.convertValue(choice, Object.class))
+                            .map(choice -> JSON.convertValue(choice, Object.class))
                             .toList());
         } else if (range.matches()
                 && Long.parseLong(range.group(1)) <= Long.parseLong(range.group(2))) {

@@ -1,8 +1,8 @@
 package dev.ordeal.descriptions.yaml;
 
+import static dev.ordeal.checker.io.Json.JSON;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.descriptions.fetch.Commands;
 import dev.ordeal.nemesis.cluster.Watchdog;
 import java.io.IOException;
@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// The commands that would heal the faults in force on the user's own nodes. They are kept in a file, so that a
 /// watchdog can run them if Ordeal is killed. Thread-safe.
 public final class PendingHeals {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     /// The command of a fault outlives a killed tool, and healing fails until it has taken effect.

@@ -1,7 +1,8 @@
 package dev.ordeal.descriptions.yaml;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.history.Result;
@@ -24,8 +25,6 @@ record ProgramClient(ClientProgram program, Placement node, long lane, Predicate
         implements Client {
     /// The time for the program to load and to connect.
     static final Duration SET_UP_WAIT = Duration.ofSeconds(30);
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// Sends the operation `setup`, with which the program prepares what it needs.
     ///

@@ -1,7 +1,8 @@
 package dev.ordeal.descriptions.yaml;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.applicationchecks.serial.RowsRead;
 import dev.ordeal.applicationchecks.serial.VersionCheck;
 import dev.ordeal.checker.history.ErrorKind;
@@ -119,7 +120,7 @@ final class RoutingClient implements ReportingClient {
                     read.wantsAnswers()
                             ? description.outside.effects(read.route())
                             : description.outside.requests(read.route());
-            return Completion.saw(new ObjectMapper().convertValue(rows, List.class));
+            return Completion.saw(JSON.convertValue(rows, List.class));
         }
         boolean counts = operation.f().equals(VersionCheck.COUNT_ROWS);
         if ((counts || operation.f().equals(RowsRead.OPERATION)) && description.database != null) {

@@ -1,8 +1,9 @@
 package dev.ordeal.systems.http;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.virtual.ProcessLocal;
@@ -17,7 +18,6 @@ import java.util.Optional;
 ///
 /// @param olderPaths the beginning that older servers know instead; empty: there is none
 public record JsonApi(Address server, String paths, String olderPaths) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final ProcessLocal<HttpConnections> CONNECTIONS =
             new ProcessLocal<>(HttpConnections::new);
 

@@ -1,5 +1,6 @@
 package dev.ordeal.descriptions.image;
 
+import static dev.ordeal.checker.io.Json.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -36,20 +37,20 @@ public final class TestImage {
             add(
                     tar,
                     new TarArchiveEntry("config.json"),
-                    ImageCache.JSON.writeValueAsBytes(
+                    JSON.writeValueAsBytes(
                             Map.of(
                                     "os",
                                     "linux",
                                     "architecture",
                                     architecture,
                                     "config",
-                                    ImageCache.JSON.readTree(config),
+                                    JSON.readTree(config),
                                     "rootfs",
                                     Map.of("diff_ids", digests))));
             add(
                     tar,
                     new TarArchiveEntry("manifest.json"),
-                    ImageCache.JSON.writeValueAsBytes(
+                    JSON.writeValueAsBytes(
                             List.of(
                                     Map.of(
                                             "Config",

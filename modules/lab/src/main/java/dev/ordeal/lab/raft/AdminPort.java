@@ -1,9 +1,9 @@
 package dev.ordeal.lab.raft;
 
+import static dev.ordeal.checker.io.Json.JSON;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ClockReading;
@@ -24,8 +24,6 @@ import java.util.TreeSet;
 ///
 /// @param token the file with the node's token, which the node writes at each start
 record AdminPort(Address address, Path token) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     boolean answersOk(Duration timeout) throws IOException {
         return send("GET", "/health", timeout).length > 0;
     }

@@ -1,8 +1,8 @@
 package dev.ordeal.lab.scoreboard;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,9 +16,6 @@ import java.util.Optional;
 /// @param machine the description of the machine
 /// @param rows the results, one for each bug
 public record Scoreboard(String cluster, double budgetSeconds, String machine, List<Row> rows) {
-    private static final ObjectMapper JSON =
-            new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
-
     public Scoreboard {
         rows = List.copyOf(rows);
     }
@@ -36,7 +33,8 @@ public record Scoreboard(String cluster, double budgetSeconds, String machine, L
     }
 
     public void write(Path file) throws IOException {
-        Files.writeString(file, JSON.writeValueAsString(this) + "\n");
+        Files.writeString(
+                file, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
     }
 
     public Optional<Row> row(String bug) {

@@ -1,7 +1,8 @@
 package dev.ordeal.lab.swarm;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -36,8 +37,7 @@ public record UsualWork(long runs, Map<String, Figure> events) {
 
         private static Map<String, UsualWork> read() {
             try (InputStream in = UsualWork.class.getResourceAsStream(FILE)) {
-                return new ObjectMapper()
-                        .readValue(Objects.requireNonNull(in, FILE), new TypeReference<>() {});
+                return JSON.readValue(Objects.requireNonNull(in, FILE), new TypeReference<>() {});
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -1,12 +1,13 @@
 package dev.ordeal.search.guided;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordException;
@@ -52,7 +53,6 @@ public final class Journal implements AutoCloseable {
     private static final int VERSION = 6;
 
     private static final String VERSION_FIELD = "formatVersion";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// A line of the journal.
     sealed interface Entry {}

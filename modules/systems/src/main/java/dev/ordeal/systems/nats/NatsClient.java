@@ -1,7 +1,8 @@
 package dev.ordeal.systems.nats;
 
+import static dev.ordeal.checker.io.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.descriptions.NodeSocket;
 import dev.ordeal.nemesis.client.Client;
@@ -24,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 /// A leader answers reads without asking the others, and so does a deposed one. So a read first publishes a message, the barrier, and
 /// counts only if a replica that has the barrier bears it out.
 final class NatsClient extends NodeSocket implements Client {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String STREAM = "ordeal";
     private static final String SUBJECTS = STREAM + ".";
 

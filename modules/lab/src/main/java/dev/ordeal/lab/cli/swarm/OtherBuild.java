@@ -1,10 +1,10 @@
 package dev.ordeal.lab.cli.swarm;
 
+import static dev.ordeal.checker.io.Json.JSON;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.cli.run.Revisions;
 import dev.ordeal.lab.swarm.SeedRange;
 import dev.ordeal.lab.swarm.SeedWork;
@@ -24,8 +24,6 @@ import java.util.stream.LongStream;
 
 /// Another revision of a checkout. Its own launcher builds and starts it in a copy, which stays for the next time.
 public record OtherBuild(Path checkout, String revision) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     public static OtherBuild of(String revision) {
         return new OtherBuild(Path.of(System.getProperty("ordeal.home", "")), revision);
     }
