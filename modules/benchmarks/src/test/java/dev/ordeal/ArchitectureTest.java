@@ -101,6 +101,9 @@ final class ArchitectureTest {
         "dev.ordeal.workloads.plan.."
     };
 
+    /// The classes that read a stored format.
+    private static final List<String> READERS = List.of("PlanJson", "PlanText");
+
     private static final String REAL_DATE =
             "java\\.(lang\\.System\\.currentTimeMillis|time\\.\\w+\\.(now|system\\w*))\\(.*|java\\.util\\.Date\\.<init>\\(\\)";
 
@@ -255,22 +258,17 @@ final class ArchitectureTest {
                 .check(OURS);
     }
 
-    /// All other code asks for a `ReplaySetting`, whose name says what differs. A scenario has no version, so the only way to learn one
-    /// is the tree of a plan.
+    /// Old data is converted as it is read, so all other code knows only today's formats.
     @Test
-    void onlyTheReaderOfPlansKnowsTheirVersions() {
+    void onlyReadersUseMigrations() {
         noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.(PlanJson|OldPlans|RegressionFile)(\\$.*)?")
+                .resideOutsideOfPackage("..migration..")
+                .and()
+                .haveNameNotMatching(".*\\.(%s)(\\$.*)?".formatted(String.join("|", READERS)))
                 .should()
-                .accessTargetWhere(
-                        describe(
-                                "it tells the version of a plan",
-                                access ->
-                                        access.getTarget()
-                                                .getFullName()
-                                                .matches(
-                                                        ".*\\.(OldPlans\\.|PlanJson\\.parse\\().*")))
+                .dependOnClassesThat()
+                .resideInAPackage("dev.ordeal..migration..")
                 .check(OURS);
     }
 

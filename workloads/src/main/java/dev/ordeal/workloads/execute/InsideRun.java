@@ -6,10 +6,8 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.system.DescriptionFiles;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.virtual.IdlePolling;
 import dev.ordeal.nemesis.virtual.NodeVisit;
-import dev.ordeal.virtual.agent.Simulation;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Progress;
@@ -22,7 +20,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -107,9 +104,6 @@ final class InsideRun {
     }
 
     private static void carryOut(Scenario scenario) throws IOException {
-        if (scenario.rules().has(ReplaySetting.TRIGGERS_IGNORE_DATAGRAMS)) {
-            Objects.requireNonNull(Simulation.here()).world.events.leaveOutDatagrams();
-        }
         EventLoop loop = new EventLoop();
         ClusterSpec spec = LiveClusters.spec(scenario, FOLDER.resolve(NODES));
         try (LiveCluster nodes = LiveClusters.create(scenario.spec().cluster(), spec, loop);

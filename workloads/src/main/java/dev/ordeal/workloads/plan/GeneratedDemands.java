@@ -5,7 +5,6 @@ import dev.ordeal.workloads.workload.Workload;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.function.IntFunction;
@@ -43,24 +42,11 @@ final class GeneratedDemands extends AbstractList<Operation> implements RandomAc
         this.operations = operations;
     }
 
-    /// Empty if the demands were edited, or if this workload would generate other ones.
+    /// Empty if the demands were listed or edited, or if this workload would generate other ones.
     static Optional<Generator> generatorOf(List<Operation> demands, Workload workload) {
-        Optional<Generator> candidate =
-                demands instanceof GeneratedDemands generated
-                        ? Optional.of(generated.generator)
-                        : guess(demands);
-        return candidate.filter(generator -> generator.generate(workload).equals(demands));
-    }
-
-    /// Older plans list their demands, mostly with the first value in the first operation.
-    private static Optional<Generator> guess(List<Operation> demands) {
-        List<String> keys =
-                demands.stream().map(Operation::key).filter(Objects::nonNull).distinct().toList();
-        return demands.size() >= COUNT
-                        && !keys.isEmpty()
-                        && demands.getFirst().argument() instanceof String first
-                        && first.matches("[1-9]\\d{0,8}")
-                ? Optional.of(new Generator(keys, Texts.PLAIN, Integer.parseInt(first)))
+        return demands instanceof GeneratedDemands generated
+                        && generated.generator.generate(workload).equals(demands)
+                ? Optional.of(generated.generator)
                 : Optional.empty();
     }
 

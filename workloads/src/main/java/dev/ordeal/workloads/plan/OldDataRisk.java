@@ -2,7 +2,6 @@ package dev.ordeal.workloads.plan;
 
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.ClientSessions;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.workload.JavaTest;
 import java.util.List;
@@ -25,8 +24,7 @@ public enum OldDataRisk {
     public static OldDataRisk of(Scenario scenario) {
         RunSpec spec = scenario.spec();
         // Nodes that record what they apply are checked from their first entry on.
-        if (scenario.rules().has(ReplaySetting.KEYS_ARE_ASSUMED_EMPTY)
-                || spec.nodesRecordElections()) {
+        if (spec.nodesRecordElections()) {
             return NONE;
         }
         return KnownSystems.named(spec.system()).map(OldDataRisk::of).orElse(NONE);

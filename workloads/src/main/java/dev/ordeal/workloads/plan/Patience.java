@@ -2,7 +2,6 @@ package dev.ordeal.workloads.plan;
 
 import dev.ordeal.nemesis.system.FinalChecks;
 import dev.ordeal.nemesis.system.OwnLoad;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -48,7 +47,7 @@ public record Patience(Duration ofDeclared, Duration ofPrograms, Duration ofProg
                         : Duration.ZERO,
                 spec.workload()
                         .own()
-                        .filter(own -> spec.testsApplication(rules))
+                        .filter(own -> spec.testsApplication())
                         .map(own -> checks.mayWait() ? bound : own.settle())
                         .orElse(Duration.ZERO));
     }
@@ -103,7 +102,7 @@ public record Patience(Duration ofDeclared, Duration ofPrograms, Duration ofProg
                         .filter(own -> !own.last().isEmpty() || !own.checks().declared().isEmpty())
                         .map(OwnLoad::settle)
                         .orElse(Duration.ZERO);
-        return rules.has(ReplaySetting.FINAL_READS_WAIT_FOR_SETTLE) || runsAgain(spec)
+        return runsAgain(spec)
                 ? Collections.max(List.of(described, plannedWait(spec, rules)))
                 : described;
     }
@@ -120,9 +119,7 @@ public record Patience(Duration ofDeclared, Duration ofPrograms, Duration ofProg
 
     /// The same plan as it runs first: it reads soon after healing.
     public static Scenario withoutPause(Scenario plan) {
-        return !plan.rules().waits().settle().isZero()
-                        && !plan.rules().has(ReplaySetting.FINAL_READS_WAIT_FOR_SETTLE)
-                        && runsAgain(plan.spec())
+        return !plan.rules().waits().settle().isZero() && runsAgain(plan.spec())
                 ? plan.withRules(plan.rules().withSettle(Duration.ZERO))
                 : plan;
     }

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.plan;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
@@ -11,6 +10,9 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.filter.FilteringParserDelegate;
+import com.fasterxml.jackson.core.filter.JsonPointerBasedFilter;
+import com.fasterxml.jackson.core.filter.TokenFilter.Inclusion;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -24,7 +26,6 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -39,7 +40,6 @@ import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
-import dev.ordeal.nemesis.fault.Impairment;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Moment;
 import dev.ordeal.nemesis.fault.Primary;
@@ -48,7 +48,7 @@ import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
-import dev.ordeal.nemesis.system.ReplaySetting;
+import dev.ordeal.workloads.migration.PlanMigration;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.workload.JavaTest;
 import dev.ordeal.workloads.workload.Workload;
@@ -71,18 +71,12 @@ import org.jspecify.annotations.Nullable;
 /// Writes and reads `plan.json`, the text form of a scenario. This class maps the scenario to JSON, and [PlanText] lays out the file.
 ///
 /// The names of record components are the names of the fields, so a new component or kind of fault needs no change here. Increase
-/// [#VERSION] if an older Ordeal would misread the new form. [OldPlans] converts the plans of older versions.
+/// [#VERSION] if an older Ordeal would misread the new form. [PlanMigration] converts the plans of older versions.
 public final class PlanJson {
-    static final int VERSION = 10;
-
-    /// The settings that a plan of this version may lack, because they are newer. Without them, the usual ones hold.
-    private static final List<String> LATER = List.of("bufferedBytes", "limits");
-
-    /// The names of an operation's value. Version 2 calls that of some operations `element` and `names`.
-    private static final List<String> VALUES = List.of("value", "element", "names");
+    static final int VERSION = 11;
 
     /// Injections whose names in plans differ from their class names.
-    private static final Map<String, String> FIRST_NAMES =
+    private static final Map<String, String> STORED_NAMES =
             Map.of("powerloss", "unpowered", "clockskew", "mistimed", "storm", "stormed");
 
     static final ObjectMapper JSON =
@@ -101,7 +95,6 @@ public final class PlanJson {
                     .addMixIn(Arrival.class, ArrivalFields.class)
                     .addMixIn(Episode.class, EpisodeFields.class)
                     .addMixIn(Injection.class, Injections.class)
-                    .addMixIn(Injection.Impaired.class, ImpairedFields.class)
                     .addMixIn(Operation.class, OperationFields.class)
                     .addMixIn(Fault.class, NamedFault.class)
                     .addMixIn(Workload.class, NamedWorkload.class)
@@ -131,7 +124,6 @@ public final class PlanJson {
     /// Allows null for this component only.
     interface StrikeFields {
         @JsonSetter(nulls = Nulls.SET)
-        @JsonAlias({"injection", "wound"})
         @Nullable Course course();
 
         @JsonSetter(nulls = Nulls.SET)
@@ -151,11 +143,7 @@ public final class PlanJson {
         @Nullable NodeId node();
     }
 
-    /// The name in version 2.
     interface ArrivalFields {
-        @JsonAlias("action")
-        Operation operation();
-
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<Retry> retries();
     }
@@ -176,12 +164,6 @@ public final class PlanJson {
     /// Writes the kind of an injection, which [#words] derives from its class name.
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
     interface Injections {}
-
-    /// The name in version 2.
-    interface ImpairedFields {
-        @JsonAlias("trouble")
-        Impairment impairment();
-    }
 
     /// The names of the history. A missing key or value is left out.
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -209,7 +191,6 @@ public final class PlanJson {
                         Duration.class,
                         LocalDate.class,
                         ClusterKind.class,
-                        ReplaySetting.class,
                         DiskKind.class)) {
             words.addSerializer(type, ToStringSerializer.instance);
         }
@@ -222,8 +203,6 @@ public final class PlanJson {
                 ClusterKind.class, word(it -> known(ClusterKind.named(it), "cluster", it)));
         words.addDeserializer(
                 DiskKind.class, word(it -> known(DiskKind.named(it), "kind of disk", it)));
-        words.addDeserializer(
-                ReplaySetting.class, word(it -> known(ReplaySetting.named(it), "setting", it)));
         words.addDeserializer(Operation.class, deserializer(PlanJson::operation));
         words.addSerializer(Course.class, new CourseSerializer());
         words.addDeserializer(Course.class, deserializer(PlanJson::course));
@@ -232,7 +211,7 @@ public final class PlanJson {
                 Tuning.class, deserializer((json, context) -> (Tuning) json.getEmbeddedObject()));
         for (Class<?> injection : Injection.class.getPermittedSubclasses()) {
             String name = injection.getSimpleName().toLowerCase(Locale.ROOT);
-            words.registerSubtypes(new NamedType(injection, FIRST_NAMES.getOrDefault(name, name)));
+            words.registerSubtypes(new NamedType(injection, STORED_NAMES.getOrDefault(name, name)));
         }
         return words;
     }
@@ -326,7 +305,7 @@ public final class PlanJson {
                 f = field.getValue().textValue();
             } else if (name.equals("key") && field.getValue().isTextual()) {
                 key = field.getValue().textValue();
-            } else if (VALUES.contains(name) && !field.getValue().isNull()) {
+            } else if (name.equals("value") && !field.getValue().isNull()) {
                 value = JSON.convertValue(field.getValue(), Object.class);
             } else {
                 throw new IllegalArgumentException(
@@ -433,7 +412,7 @@ public final class PlanJson {
 
     /// Reads a scenario from a [parsed][#parse] plan, which it modifies.
     public static Scenario read(ObjectNode json) {
-        OldPlans.convert(json);
+        PlanMigration.migrate(json, JSON);
         embedTestWorkload(json);
         try {
             Optional<List<Arrival>> arrivals = PlanText.takeArrivals(json);
@@ -491,6 +470,7 @@ public final class PlanJson {
         complete(plan.path("strikes"), "moment", NullNode.instance);
         complete(plan.path("strikes"), "trigger", NullNode.instance);
         complete(plan.path("strikes"), "primary", NullNode.instance);
+        complete(plan.path("arrivals"), "retries", JSON.createArrayNode());
         completeEpisodes(plan);
         plan.putIfAbsent("timing", NullNode.instance);
         if (plan.path("timing") instanceof ObjectNode timing) {
@@ -509,12 +489,6 @@ public final class PlanJson {
         plan.putIfAbsent("rules", JSON.createObjectNode());
         if (plan.path("spec") instanceof ObjectNode spec) {
             SpecJson.complete(spec);
-        }
-        if (plan.path("conditions") instanceof ObjectNode conditions) {
-            conditions.putIfAbsent("stragglers", DoubleNode.valueOf(0));
-            Tuning usual = SimulatedSystems.tuning(plan.path("spec").path("system").asText());
-            ObjectNode added = JSON.<ObjectNode>valueToTree(usual).retain(LATER);
-            added.properties().forEach(it -> conditions.putIfAbsent(it.getKey(), it.getValue()));
         }
         return plan;
     }
@@ -571,12 +545,26 @@ public final class PlanJson {
             throw new IllegalArgumentException(
                     "this is not a plan: it does not begin with its version");
         }
-        if (version.longValue() < OldPlans.MIN_VERSION || version.longValue() > VERSION) {
+        if (version.longValue() < PlanMigration.MIN_VERSION || version.longValue() > VERSION) {
             throw new IllegalArgumentException(
                     "this plan has version %s, but this Ordeal reads only versions %s to %s"
-                            .formatted(version, OldPlans.MIN_VERSION, VERSION));
+                            .formatted(version, PlanMigration.MIN_VERSION, VERSION));
         }
         return plan;
+    }
+
+    /// Whether a plan file has an older version than the one that this class writes. It reads no further than to the version.
+    public static boolean isOlder(Path file) throws IOException {
+        try (JsonParser json = JSON.createParser(file.toFile())) {
+            JsonParser version =
+                    new FilteringParserDelegate(
+                            json,
+                            new JsonPointerBasedFilter("/version"),
+                            Inclusion.ONLY_INCLUDE_ALL,
+                            /* allowMultipleMatches= */ false);
+            return version.nextToken() == JsonToken.VALUE_NUMBER_INT
+                    && version.getLongValue() < VERSION;
+        }
     }
 
     /// Describes an error in one line, with its place in the file.

@@ -19,6 +19,7 @@ import com.fasterxml.jackson.databind.SequenceWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.POJONode;
+import dev.ordeal.workloads.migration.PlanMigration;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -29,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Converts between the JSON tree of a plan and its text, in which each setting, strike and operation has its own line.
 ///
-/// The arrivals never become a tree, because those of an hour would take gigabytes. They are streamed, and the tree only has them
-/// [embedded][#embedArrivals].
+/// The arrivals of an hour would take gigabytes as a tree. So they are streamed, and the tree only has them [embedded][#embedArrivals].
+/// They are a part of the tree only if the migration may have to change them.
 final class PlanText {
     private static final String ARRIVALS = "arrivals";
 
@@ -65,7 +66,7 @@ final class PlanText {
         plan.putPOJO(ARRIVALS, new EmbeddedArrivals(arrivals, null));
     }
 
-    /// Returns the embedded arrivals, and leaves an empty array in their place. Empty if the field is missing or is no array.
+    /// Returns the embedded arrivals, and leaves an empty array in their place. Empty if they are not embedded.
     static Optional<List<Arrival>> takeArrivals(ObjectNode plan) throws JsonMappingException {
         if (!(plan.get(ARRIVALS) instanceof POJONode node
                 && node.getPojo() instanceof EmbeddedArrivals embedded)) {
@@ -137,7 +138,9 @@ final class PlanText {
             }
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 String name = json.currentName();
-                if (json.nextToken() == JsonToken.START_ARRAY && name.equals(ARRIVALS)) {
+                if (json.nextToken() == JsonToken.START_ARRAY
+                        && name.equals(ARRIVALS)
+                        && PlanMigration.keepsArrivals(plan.path("version").intValue())) {
                     plan.putPOJO(name, readArrivals(json));
                 } else {
                     plan.set(name, PART.readTree(json));

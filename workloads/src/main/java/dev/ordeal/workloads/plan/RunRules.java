@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.plan;
 
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.virtual.world.World;
 import java.time.Duration;
@@ -13,11 +12,6 @@ import java.util.Optional;
 public record RunRules(Judging judging, Waits waits, RunSettings settings, ProbePlan probes) {
     public static final RunRules DEFAULT =
             new RunRules(Judging.DEFAULT, Waits.DEFAULT, RunSettings.DEFAULT, ProbePlan.NONE);
-
-    /// Whether the run has this setting.
-    public boolean has(ReplaySetting setting) {
-        return settings.replaySettings().contains(setting);
-    }
 
     /// Adds checks to the ignored ones.
     public RunRules ignoring(List<String> checks) {

@@ -20,7 +20,6 @@ import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.RepeatedRequests;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
@@ -274,18 +273,9 @@ public record RunSpec(
     /// Whether the system is an application: several services without a leader, or a single node with a load of its own.
     /// Three or more services that all serve a built-in workload are the peers of a replicated system instead.
     public boolean testsApplication() {
-        return !(KnownSystems.named(system()).orElse(null) instanceof Leadership)
-                && hasShapeOfApplication();
-    }
-
-    /// The same for a plan whose rules may say that a leader in the logs does not count.
-    boolean testsApplication(RunRules rules) {
-        return (rules.has(ReplaySetting.NO_LEADER_FROM_LOGS) && findsLeaderInLogs())
-                ? hasShapeOfApplication()
-                : testsApplication();
-    }
-
-    private boolean hasShapeOfApplication() {
+        if (KnownSystems.named(system()).orElse(null) instanceof Leadership) {
+            return false;
+        }
         List<Service> services = services().all();
         return workload().own().isPresent()
                 ? services.size() > 1 || nodes() == 1

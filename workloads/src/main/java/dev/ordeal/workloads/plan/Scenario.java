@@ -14,7 +14,6 @@ import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.system.Claims;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.workload.KeyLifetime;
 import dev.ordeal.workloads.workload.OperationMix;
 import java.nio.file.Path;
@@ -135,9 +134,7 @@ public record Scenario(
     /// by those.
     public boolean settlesFinalReads() {
         return staleReadsCheck().isPresent()
-                || (Claims.readsMayLag(spec.workload().name())
-                        && !rules.has(ReplaySetting.FINAL_READS_ASK_ONE_NODE)
-                        && !spec.nodesRecordElections());
+                || (Claims.readsMayLag(spec.workload().name()) && !spec.nodesRecordElections());
     }
 
     /// The serial check needs its episodes. These send single steps of flows, which the other checks of operations would misread.

@@ -2,7 +2,6 @@ package dev.ordeal.workloads.plan;
 
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.system.ClientSessions;
-import dev.ordeal.nemesis.system.ReplaySetting;
 
 /// The further clients of a run on real nodes whose user has set no number. The plan gives them no operations. One
 /// connects only when the regular clients are busy, as they are while a node is silent.
@@ -37,7 +36,6 @@ public final class SpareClients {
         boolean hasSpares =
                 spec.clients() > RunDefaults.CLIENTS
                         && RunDefaults.fitsLoadToMachine(spec)
-                        && !scenario.rules().has(ReplaySetting.NO_SPARE_CLIENTS)
                         && scenario.plan().arrivals().stream()
                                 .allMatch(arrival -> arrival.slot() < RunDefaults.CLIENTS);
         return hasSpares ? spec.withSize(spec.nodes(), RunDefaults.CLIENTS) : spec;

@@ -36,7 +36,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -147,7 +146,7 @@ public final class Trial {
         draft.hold();
         check.reads(draft.history()).forEach(this::send);
         Verdict verdict = check.judge(draft.history(), Duration.ZERO).verdict();
-        draft.drop(Set.of(DraftHistory.Part.CHECK_READ));
+        draft.drop(DraftHistory.Part.CHECK_READ);
         transcript.keepFirst(entries);
         return verdict instanceof Verdict.Valid;
     }

@@ -18,7 +18,6 @@ import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.SystemOption;
 import dev.ordeal.nemesis.system.Systems;
-import dev.ordeal.nemesis.system.TakesReplaySettings;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.virtual.JvmCluster;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
@@ -114,10 +113,7 @@ public final class LiveClusters {
                         .flatMap(it -> it.onRealNodes(tuning, spec.seed(), spec.fsync(), bug))
                         .or(() -> Systems.named(spec.system()))
                         .orElseThrow();
-        TestedSystem configured = configured(system, spec);
-        return configured instanceof TakesReplaySettings adjustable
-                ? adjustable.withReplaySettings(scenario.rules().settings().replaySettings())
-                : configured;
+        return configured(system, spec);
     }
 
     static NodeVersions versions(RunSpec spec, TestedSystem current) {

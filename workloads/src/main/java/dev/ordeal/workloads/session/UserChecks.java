@@ -19,7 +19,6 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.HistoryWriter;
 import dev.ordeal.nemesis.system.CheckProgram;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.plan.Patience;
@@ -130,7 +129,7 @@ public record UserChecks(
                 spec.finalChecks().declared(),
                 patience.ofPrograms().toSeconds(),
                 patience.ofDeclared().toSeconds(),
-                !plan.rules().has(ReplaySetting.WORDING_DECIDES_LATENESS),
+                /* waitsWhateverTheWords= */ true,
                 earlier,
                 plan.serialCheck().orElse(null),
                 spec.versionComparison().isPresent(),

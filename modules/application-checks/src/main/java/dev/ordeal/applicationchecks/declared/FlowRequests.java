@@ -102,15 +102,6 @@ public final class FlowRequests {
         return flows;
     }
 
-    /// Whether it tells no more than how far the flow got.
-    public boolean isOnlyInterrupted() {
-        return requests.stream()
-                .allMatch(request ->
-                        request.copy == 1
-                                && request.outcome != Outcome.EXPIRED
-                                && request.kept.isEmpty());
-    }
-
     /// The last step that was acknowledged, from 1; 0 if none was.
     int acknowledgedSteps() {
         return acknowledged().mapToInt(Request::step).max().orElse(0);

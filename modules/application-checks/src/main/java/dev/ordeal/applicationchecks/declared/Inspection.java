@@ -180,7 +180,7 @@ public final class Inspection {
                                 first -> new Answer(attempt, Cells.rows(attempt.result()))));
     }
 
-    /// As [#answer], for a read that older plans do not have.
+    /// As [#answer], for a read that the history may lack.
     Optional<Answer> answerIfSent(DeclaredCheck.Read read) {
         return attempt(read).flatMap(sent -> answer(read));
     }

@@ -236,7 +236,7 @@ final class LateMessagesIT {
     }
 
     @Test
-    void aDatagramIsAnEventExceptInPlansOfEarlierReleases() throws IOException {
+    void aDatagramIsAnEvent() throws IOException {
         ordeal(0, RUN + " --time 1s --system " + describe("chain", BenchmarkProgram.NONE));
         Strike hold =
                 new Strike(1, 0, 500_000_000, CallFault.HOLD, 1)
@@ -249,12 +249,6 @@ final class LateMessagesIT {
         assertThat(latest("nodes/messages.jsonl"))
                 .content()
                 .containsOnlyOnce("\"trouble\":\"late\"");
-        ordeal(
-                2,
-                "replay "
-                        + Files.writeString(
-                                file, plan.replace("\"version\": 10", "\"version\": 8")));
-        assertThat(latest("history.jsonl")).content().contains("its event did not come");
     }
 
     @Test

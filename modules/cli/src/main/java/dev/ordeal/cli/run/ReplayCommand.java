@@ -23,6 +23,7 @@ import dev.ordeal.nemesis.virtual.NodeVisit;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.Disturbance;
+import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
@@ -75,6 +76,9 @@ public final class ReplayCommand extends OrdealCommand {
 
     private static final String ANOTHER_RUN =
             "For debugging, all nodes run as Java programs in one JVM. The plan is the same, but the history will differ. To debug the exact run of a report, find the violation with --cluster one-jvm.";
+
+    private static final String OLDER_PLAN =
+            "note: an older Ordeal stored this plan. The replay has its operations and faults, but its history may differ";
 
     @Parameters(
             index = "0",
@@ -144,6 +148,9 @@ public final class ReplayCommand extends OrdealCommand {
                     .printf(
                             "replaying with %s of this directory; the run was made with %s%n",
                             described, own);
+        }
+        if (PlanJson.isOlder(Plans.file(plan))) {
+            record.messages().println(OLDER_PLAN);
         }
         ClusterKind kind = recorded.spec().cluster();
         if (cluster != null) {

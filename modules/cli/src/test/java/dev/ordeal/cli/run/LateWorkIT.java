@@ -223,25 +223,6 @@ final class LateWorkIT {
         ordeal(0, RUN + cluster);
     }
 
-    /// Its history has only the last round of reads, as that release wrote it.
-    @Test
-    void aPlanOfVersion6ReadsAsItDid() throws IOException {
-        describe("30", DECLARED);
-        ordeal(0, RUN + "virtual");
-        Path plan = directory.resolve("old.json");
-        Files.writeString(
-                plan,
-                Files.readString(directory.resolve("results/latest/plan.json"))
-                        .replace("\"version\": 10", "\"version\": 6"));
-        ordeal(0, "replay DIR/old.json --results DIR/again");
-        assertThat(directory.resolve("again/latest/history.jsonl"))
-                .content()
-                .doesNotContain("\"value\":null");
-        assertThat(directory.resolve("results/latest/history.jsonl"))
-                .content()
-                .contains("\"value\":null");
-    }
-
     @Test
     void aKnownBugThatEndsTheWaitingHidesNoLostWork() throws IOException {
         describe(

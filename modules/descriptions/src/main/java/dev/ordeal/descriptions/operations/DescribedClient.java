@@ -27,8 +27,8 @@ public final class DescribedClient implements ReportingClient {
     private final @Nullable SessionClient session;
     private volatile @Nullable Connection sql;
 
-    /// The versions of the values that this client has read last; null if it never sends an old version.
-    private @Nullable ReadVersions readVersions = new ReadVersions();
+    /// The versions of the values that this client has read last.
+    private final ReadVersions readVersions = new ReadVersions();
 
     /// One operation in progress.
     ///
@@ -68,11 +68,6 @@ public final class DescribedClient implements ReportingClient {
                 sessions == null ? null : new SessionClient(sessions, process, http, services);
     }
 
-    /// Lets it refuse a compare-and-set by itself if its key has another value, as the plans of earlier releases expect.
-    public void sendOnlyCurrentVersions() {
-        readVersions = null;
-    }
-
     @Override
     public Completion invoke(Operation operation, Duration timeout, ResponseLog log) {
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -93,9 +88,7 @@ public final class DescribedClient implements ReportingClient {
             return completion;
         }
         Completion answer = BuiltIn.answer(operation, completion, described.hasResult());
-        if (readVersions != null
-                && operation.f().equals(Operation.READ)
-                && answer instanceof Completion.Ok read) {
+        if (operation.f().equals(Operation.READ) && answer instanceof Completion.Ok read) {
             readVersions.note(
                     operation.requiredKey(),
                     read.seen(),
@@ -162,10 +155,7 @@ public final class DescribedClient implements ReportingClient {
                     : completion;
         }
         // The read has shown the mismatch already. An old version tests that the server compares.
-        Optional<Object> old =
-                Optional.ofNullable(readVersions)
-                        .flatMap(versions ->
-                                versions.findOld(cas, variables.get(Variables.VERSION)));
+        Optional<Object> old = readVersions.findOld(cas, variables.get(Variables.VERSION));
         if (old.isEmpty()) {
             return new Completion.Refused(Completion.NO_VERSION);
         }

@@ -16,9 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// What PostgreSQL or MySQL says about its tables.
-///
-/// @param readsPlainly whether each partition counts as a table, and hidden rows and columns go unnoticed
-record Catalog(Connection connection, Driver driver, boolean readsPlainly) {
+record Catalog(Connection connection, Driver driver) {
     private static final int MAX_RANGES = 900;
 
     /// A row for each table that stores rows: its name, its quoted name and its activity; the same two names of the table of which it is a
@@ -159,9 +157,7 @@ record Catalog(Connection connection, Driver driver, boolean readsPlainly) {
             query(POSTGRESQL_TABLES).stream()
                     .map(Partition::of)
                     .forEach(part ->
-                            byTable.computeIfAbsent(
-                                            readsPlainly ? part.name : part.rootName,
-                                            first -> new ArrayList<>())
+                            byTable.computeIfAbsent(part.rootName, first -> new ArrayList<>())
                                     .add(part));
             byTable.values().forEach(partitions -> tables.add(tableOf(partitions, isIgnored)));
         }
@@ -171,13 +167,13 @@ record Catalog(Connection connection, Driver driver, boolean readsPlainly) {
 
     private Table tableOf(List<Partition> partitions, Predicate<String> isIgnored) {
         Partition first = partitions.getFirst();
-        if (readsPlainly || first.name.equals(first.rootName)) {
+        if (first.name.equals(first.rootName)) {
             return new Table(
                     first.name,
                     first.quoted,
                     "only " + first.quoted,
                     first.activity,
-                    first.isHidden && !readsPlainly,
+                    first.isHidden,
                     List.of());
         }
         String ignored =
@@ -248,7 +244,7 @@ record Catalog(Connection connection, Driver driver, boolean readsPlainly) {
     /// @param primaryKey as [#primaryKey] gives it
     TableRows rows(Table table, List<String> primaryKey) throws SQLException {
         String columns =
-                driver == Driver.POSTGRESQL || readsPlainly
+                driver == Driver.POSTGRESQL
                         ? "*"
                         : query(MYSQL_COLUMNS, table.name).stream()
                                 .map(List::getFirst)

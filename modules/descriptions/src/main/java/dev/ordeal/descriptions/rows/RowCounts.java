@@ -28,21 +28,19 @@ final class RowCounts {
             long rows = catalog.isReadable(table) ? catalog.countRows(table, Integer.MAX_VALUE) : 0;
             counts.put(path, rows);
             if (rows > 0 && rows <= RowsRead.MAX_ROWS) {
-                countValues(catalog.rows(table, List.of()), path, !catalog.readsPlainly(), counts);
+                countValues(catalog.rows(table, List.of()), path, counts);
             }
         }
         return counts;
     }
 
-    private static void countValues(
-            TableRows rows, String table, boolean withCommonKey, Map<String, Long> counts) {
+    private static void countValues(TableRows rows, String table, Map<String, Long> counts) {
         Map<String, Map<String, Long>> byColumn = new TreeMap<>();
         for (Map<String, @Nullable Object> row : rows.byId().values()) {
             row.forEach((column, value) -> {
                 if (value != null) {
                     counts.merge("%s/%s is not null".formatted(table, column), 1L, Long::sum);
-                    Object counted =
-                            withCommonKey ? SerialKeys.withCommonKey(value.toString()) : value;
+                    String counted = SerialKeys.withCommonKey(value.toString());
                     byColumn.computeIfAbsent(column, first -> new TreeMap<>())
                             .merge("%s/%s = %s".formatted(table, column, counted), 1L, Long::sum);
                 }

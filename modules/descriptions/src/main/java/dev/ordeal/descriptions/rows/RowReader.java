@@ -35,7 +35,6 @@ public final class RowReader implements AutoCloseable {
 
     private final Predicate<String> isIgnored;
     private final boolean ownsDatabase;
-    private final boolean readsPlainly;
     private final AtomicBoolean isReading = new AtomicBoolean();
     private final Map<String, Seen> seen = new HashMap<>();
     private final Map<String, List<String>> partitions = new HashMap<>();
@@ -45,9 +44,7 @@ public final class RowReader implements AutoCloseable {
 
     /// @param isIgnored by the name of a table
     /// @param ownsDatabase whether the database certainly ends with the run. Otherwise this only reads
-    /// @param readsPlainly see [dev.ordeal.nemesis.system.ReplaySetting#TABLES_ARE_READ_PLAINLY]
-    public RowReader(Predicate<String> isIgnored, boolean ownsDatabase, boolean readsPlainly) {
-        this.readsPlainly = readsPlainly;
+    public RowReader(Predicate<String> isIgnored, boolean ownsDatabase) {
         this.isIgnored = isIgnored;
         this.ownsDatabase = ownsDatabase;
     }
@@ -75,9 +72,9 @@ public final class RowReader implements AutoCloseable {
     public Completion count(Connector connector, Database.Driver driver, Duration timeout) {
         try (Connection own = connector.connect()) {
             Jdbc.waitUntil(own, System.nanoTime() + timeout.toNanos());
-            Catalog catalog = new Catalog(own, driver, readsPlainly);
+            Catalog catalog = new Catalog(own, driver);
             catalog.configure();
-            return Completion.saw(RowCounts.of(catalog, readsPlainly ? table -> false : isIgnored));
+            return Completion.saw(RowCounts.of(catalog, isIgnored));
         } catch (SQLException | IOException e) {
             return failure(e);
         }
@@ -94,10 +91,10 @@ public final class RowReader implements AutoCloseable {
             close();
             open = connector.connect();
             connection = open;
-            new Catalog(open, driver, readsPlainly).configure();
+            new Catalog(open, driver).configure();
         }
         Jdbc.waitUntil(open, deadline);
-        return new Catalog(open, driver, readsPlainly);
+        return new Catalog(open, driver);
     }
 
     private RowsRead changes(Catalog catalog, List<String> newRanges) throws SQLException {
@@ -151,7 +148,7 @@ public final class RowReader implements AutoCloseable {
                 newRanges,
                 all.stream().filter(Table::isHidden).map(Table::name).toList(),
                 newPartitions,
-                readsPlainly ? null : System.currentTimeMillis());
+                System.currentTimeMillis());
     }
 
     private boolean mayHaveChanged(Table table) {

@@ -4,7 +4,6 @@ import dev.ordeal.descriptions.operations.OwnServices;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Placement;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -29,8 +28,7 @@ record DescribedServices(Description description, Placement node) implements Own
                 }
             }
         }
-        Optional<Server> advertised =
-                ignoresReplicas() ? Optional.empty() : advertisedAt(services, host, port);
+        Optional<Server> advertised = advertisedAt(services, host, port);
         if (advertised.isPresent()) {
             return advertised;
         }
@@ -55,12 +53,7 @@ record DescribedServices(Description description, Placement node) implements Own
 
     @Override
     public boolean areReplicas() {
-        return !ignoresReplicas()
-                && (description.tellsLeader() || description.load.ownLoads.isEmpty());
-    }
-
-    private boolean ignoresReplicas() {
-        return description.replaySettings.contains(ReplaySetting.REDIRECTS_IGNORE_REPLICAS);
+        return description.tellsLeader() || description.load.ownLoads.isEmpty();
     }
 
     /// Finds a node by the address that it was given for itself, which this machine may be unable to reach.

@@ -9,7 +9,6 @@ import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.nemesis.system.LogRules;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.LinkRouting;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,9 +63,6 @@ final class Description {
     final @Nullable Formation formation;
 
     final NodeIdentities identities = new NodeIdentities(this::hostNames);
-
-    /// The settings of the plan that this system runs.
-    volatile Set<ReplaySetting> replaySettings = Set.of();
 
     final OutsideServices outside;
     final LoadDescription load;
@@ -278,9 +273,7 @@ final class Description {
     }
 
     boolean tellsLeader() {
-        boolean readsLogs =
-                formation != null || !replaySettings.contains(ReplaySetting.NO_LEADER_FROM_LOGS);
-        return leaders != null || (!leaderLines.isEmpty() && readsLogs);
+        return leaders != null || !leaderLines.isEmpty();
     }
 
     /// The service of a node in the compose file; empty without such a file, or if only the engine can read it.

@@ -147,28 +147,6 @@ record LeaderFormat(String result, String term, String id) {
         return YES.matcher(text).find() ? Meaning.LEADS : Meaning.UNCLEAR;
     }
 
-    /// Reads an answer so that every text that is neither a no nor another node is a yes.
-    static LeaderAnswer readUnclearAsYes(String answer, Placement node, NodeIdentities identities) {
-        JsonNode json =
-                answer.startsWith("{")
-                        ? parse(answer)
-                        : JSON.createObjectNode().put("leader", answer);
-        JsonNode value = firstField(json, List.of("leader", IS_LEADER, "role", "state"));
-        if (value.isMissingNode()) {
-            return new LeaderAnswer(Meaning.UNRELATED, 0);
-        }
-        String text = value.isValueNode() ? value.asText() : value.toString();
-        Set<NodeId> named = identities.mentionedIn(text, node);
-        boolean leads =
-                named.isEmpty()
-                        ? !ADDRESS.matcher(text).find()
-                                && !EMPTY.matcher(text).matches()
-                                && !NO.matcher(text).find()
-                        : named.contains(node.id());
-        return new LeaderAnswer(
-                leads ? Meaning.LEADS : Meaning.DOES_NOT_LEAD, field(json, "term").asLong());
-    }
-
     private static JsonNode parse(String text) {
         try {
             return JSON.readTree(text);

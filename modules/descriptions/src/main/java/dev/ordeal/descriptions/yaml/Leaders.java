@@ -52,7 +52,6 @@ final class Leaders {
     private volatile boolean onlyLeadersSucceed;
 
     private volatile boolean hasRecognizedLeader;
-    private volatile boolean unclearMeansYes;
 
     /// @param list asks the leader; its answer contains the names or the addresses of all members
     /// @param transfer the command that makes a member the leader; empty: there is none
@@ -74,12 +73,6 @@ final class Leaders {
         this.format = format;
         this.members = members;
         this.identities = identities;
-    }
-
-    /// From now on, every answer that is neither a no nor another node is a yes. A description that points at the fields of the answer
-    /// is still read as it says.
-    void takeUnclearAnswersAsYes() {
-        unclearMeansYes = format.equals(LeaderFormat.DEFAULT);
     }
 
     /// @throws IOException if the node does not answer; it may still lead
@@ -104,15 +97,12 @@ final class Leaders {
         try {
             answer = question.ask(node, question.patience(timeout));
         } finally {
-            if (!unclearMeansYes) {
-                bareOnes.note(node.id(), answer.orElse("").strip(), System.nanoTime());
-            }
+            bareOnes.note(node.id(), answer.orElse("").strip(), System.nanoTime());
         }
         if (answer.isEmpty()) {
             unclearSinceNanos.remove(node.id());
         }
-        // Reading the clock advances it in a simulation, so it is read only if the time matters.
-        return answer.map(text -> read(text, node, unclearMeansYes ? 0 : System.nanoTime()))
+        return answer.map(text -> read(text, node, System.nanoTime()))
                 .orElse(new LeaderAnswer(Meaning.DOES_NOT_LEAD, 0));
     }
 
@@ -129,10 +119,7 @@ final class Leaders {
         if (text.matches("[01]") && bareOnes.meanYes()) {
             text = Boolean.toString(text.equals("1"));
         }
-        LeaderAnswer said =
-                unclearMeansYes
-                        ? LeaderFormat.readUnclearAsYes(text, node, identities)
-                        : format.read(text, node, identities);
+        LeaderAnswer said = format.read(text, node, identities);
         boolean isMistake = isMistake(said.meaning(), node.id(), nowNanos);
         if (said.meaning() == Meaning.UNCLEAR && isSuccessEnough(isMistake)) {
             hasRecognizedLeader = true;
@@ -168,7 +155,7 @@ final class Leaders {
 
     /// Once the description has found a leader, an odd answer only means that this node does not lead.
     private boolean isMistake(Meaning meaning, NodeId node, long nowNanos) {
-        if (hasRecognizedLeader && !unclearMeansYes) {
+        if (hasRecognizedLeader) {
             return false;
         }
         if (meaning == Meaning.UNCLEAR) {

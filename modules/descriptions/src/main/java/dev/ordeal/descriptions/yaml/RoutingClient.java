@@ -18,7 +18,6 @@ import dev.ordeal.nemesis.client.ResponseLog;
 import dev.ordeal.nemesis.client.Transcript;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.Placement;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
 import java.time.Duration;
@@ -70,9 +69,6 @@ final class RoutingClient implements ReportingClient {
                         new DescribedServices(description, node),
                         sessions,
                         process);
-        if (description.replaySettings.contains(ReplaySetting.CAS_SENDS_ONLY_CURRENT_VERSION)) {
-            described.sendOnlyCurrentVersions();
-        }
     }
 
     /// Carries out `setup`, or an operation that creates a key.

@@ -35,13 +35,11 @@ import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.Placement;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.RunsCommands;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Shells;
 import dev.ordeal.nemesis.system.Systems;
-import dev.ordeal.nemesis.system.TakesReplaySettings;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.virtual.ProgramWithStreams;
 import dev.ordeal.nemesis.virtual.Variables;
@@ -79,7 +77,6 @@ class YamlSystem extends DescribedSystem
                 CallsOutside,
                 RunPreferences,
                 FormsCluster,
-                TakesReplaySettings,
                 AutoCloseable {
     private final Description description;
     private final Services usual;
@@ -177,20 +174,6 @@ class YamlSystem extends DescribedSystem
         if (description.formation != null) {
             description.formation.advance(cluster, description.leaders);
         }
-    }
-
-    @Override
-    public TestedSystem withReplaySettings(Set<ReplaySetting> settings) {
-        description.replaySettings = settings;
-        if (description.leaders != null
-                && settings.contains(ReplaySetting.UNCLEAR_LEADER_ANSWER_MEANS_YES)) {
-            description.leaders.takeUnclearAnswersAsYes();
-        }
-        // Whether a system tells its leader is part of its type, so this needs a new instance.
-        return settings.contains(ReplaySetting.NO_LEADER_FROM_LOGS)
-                        && !description.leaderLines.isEmpty()
-                ? YamlSource.of(description)
-                : this;
     }
 
     private Stream<LaunchTemplate> templates() {
@@ -494,9 +477,7 @@ class YamlSystem extends DescribedSystem
         SerialCheck serial = description.checks.serial;
         List<String> ignored = serial == null ? List.of() : serial.ignored();
         return new RowReader(
-                table -> ignored.contains(RowsRead.pathOf(table)),
-                ProgramWithStreams.isNeeded(),
-                description.replaySettings.contains(ReplaySetting.TABLES_ARE_READ_PLAINLY));
+                table -> ignored.contains(RowsRead.pathOf(table)), ProgramWithStreams.isNeeded());
     }
 
     private @Nullable Sessions newSessions(

@@ -11,9 +11,7 @@ import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.Membership.Change;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.nemesis.system.Systems;
-import dev.ordeal.nemesis.system.TakesReplaySettings;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -164,25 +162,12 @@ final class LeadersTest {
     }
 
     @Test
-    void oldPlansReadAnswersAsBefore() {
-        Leaders leaders = leaders();
-        leaders.takeUnclearAnswersAsYes();
-
-        assertThat(leads(leaders, "{\"leader\": 1}")).isTrue();
-        assertThat(leads(leaders, "n1")).isFalse();
-    }
-
-    @Test
-    void theLineOfLeadsGivesTheLeaderExceptInOldPlans() throws IOException {
+    void theLineOfLeadsGivesTheLeader() throws IOException {
         TestedSystem store = system("invariants: {one: {leads: 'won (.+)'}}\n");
 
         assertThat(((Leadership) store).leaderLines())
                 .map(Pattern::pattern)
                 .containsExactly("won (.+)");
-        assertThat(
-                        ((TakesReplaySettings) store)
-                                .withReplaySettings(Set.of(ReplaySetting.NO_LEADER_FROM_LOGS)))
-                .isNotInstanceOf(Leadership.class);
     }
 
     @Test
@@ -328,15 +313,5 @@ final class LeadersTest {
         }
 
         assertThat(ones.meanYes()).isEqualTo(meansYes);
-    }
-
-    @Test
-    void anOldPlanDoesNotChangeTheSystemOfAnotherRun() throws IOException {
-        var unused =
-                ((TakesReplaySettings) system("invariants: {one: {leads: 'won (.+)'}}\n"))
-                        .withReplaySettings(Set.of(ReplaySetting.NO_LEADER_FROM_LOGS));
-
-        assertThat(Systems.named(folder.resolve("ordeal.yaml").toString()))
-                .containsInstanceOf(Leadership.class);
     }
 }

@@ -39,7 +39,7 @@ public record SeedWork(int plan, Map<String, Long> events) {
         Scenario plan = draw.scenario();
         Map<String, Long> events = Try.of(plan, Executor.of(plan)).outcome().coverage().counts();
         events.put(MEMORY, (THREADS.getCurrentThreadAllocatedBytes() - before) >> 10);
-        // Builds since 0.4.0 stay comparable when only the version of the format has changed.
+        // The version is pinned, so that two builds stay comparable when only that differs.
         String text =
                 PlanJson.write(plan.planting(null))
                         .replaceFirst("\"version\": \\d+", "\"version\": 8");

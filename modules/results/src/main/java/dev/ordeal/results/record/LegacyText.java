@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// Recovers facts from the sentences of releases up to `d66cbbef`, which stored them in no other form. The patterns describe what those
 /// releases wrote, so they never change.
@@ -17,24 +16,7 @@ public final class LegacyText {
     private static final Pattern TRIGGER =
             Pattern.compile(" ((soon after|after|before) (disk call \\d+ since )?\".*)");
 
-    private static final String LOGGED = "a node reported a failure: ";
-
-    /// What stands for a control character, a number, a date, a tab, a cut or a secret in the symptom of a bug.
-    private static final Pattern PLACEHOLDER =
-            Pattern.compile("\\\\u\\w*|N|…| {2,}|" + Pattern.quote(Secrets.MASK));
-
     private LegacyText() {}
-
-    /// A regular expression for the line of a log that the symptom of a bug quotes; empty if it quotes none.
-    public static Optional<String> loggedLine(String symptom) {
-        return symptom.startsWith(LOGGED)
-                ? Optional.of(
-                        PLACEHOLDER
-                                .splitAsStream(symptom.substring(LOGGED.length()))
-                                .map(Pattern::quote)
-                                .collect(Collectors.joining(".*?")))
-                : Optional.empty();
-    }
 
     /// Empty unless this is the line that Ordeal added to a node's log for a power failure.
     static Optional<PowerLoss> powerLoss(String logLine) {

@@ -9,14 +9,11 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.events.VersionChange;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
-import dev.ordeal.nemesis.system.LogRules;
-import dev.ordeal.results.record.LegacyText;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.search.Try;
 import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.Violation;
-import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.StoredFindings;
@@ -30,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param expected null for a bare plan, in which any violation counts as the expected one
 /// @param faults the kinds of fault that were injected in its run; a retest that cannot inject them proves nothing
-/// @param exposure of a finding of the serial check; null for others, and in the files of 0.3.0
+/// @param exposure of a finding of the serial check; null for others, and if it was not recorded
 public record Regression(
         Scenario plan,
         @Nullable BugId expected,
@@ -39,17 +36,8 @@ public record Regression(
         @Nullable Exposure exposure) {
     public Regression {
         faults = List.copyOf(faults);
-        // Earlier releases took any line with the level FATAL for a failure.
-        Optional<String> line =
-                Optional.ofNullable(expected)
-                        .map(BugId::symptom)
-                        .filter(LogRules.pattern(LogRules.LOG_LEVEL).asPredicate())
-                        .flatMap(LegacyText::loggedLine);
-        if (line.isPresent()) {
-            RunRules rules = plan.rules();
-            plan =
-                    plan.withRules(
-                            rules.with(rules.judging().keepingLogLine("/" + line.get() + "/")));
+        if (expected != null) {
+            plan = ExpectedLogLine.addTo(plan, expected.symptom());
         }
     }
 
@@ -61,7 +49,7 @@ public record Regression(
     /// Judges the record of a run of this plan. It expects nothing if the run is not violated.
     public static Regression ofRun(Scenario plan, RunDirectory run) {
         RunRecord record = JudgedRun.record(run);
-        // Older plans have no rules, but their records list the checks.
+        // Only the record is certain to name the checks that judged the run.
         Scenario judged =
                 plan.ignoring(
                         plan.checks().stream()

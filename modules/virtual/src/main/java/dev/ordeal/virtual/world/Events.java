@@ -24,7 +24,6 @@ public final class Events {
     private boolean isRecording;
     private final Deque<Event> latestWrites = new ArrayDeque<>();
     private boolean keepsWrites;
-    private boolean includesDatagrams = true;
 
     Events(Scheduler scheduler) {
         this.scheduler = scheduler;
@@ -46,15 +45,6 @@ public final class Events {
 
     public List<Event> latestWrites() {
         return List.copyOf(latestWrites);
-    }
-
-    /// From now on, a datagram is no event, so triggers do not count it.
-    public void leaveOutDatagrams() {
-        includesDatagrams = false;
-    }
-
-    public boolean includeDatagrams() {
-        return includesDatagrams;
     }
 
     public boolean areWanted() {

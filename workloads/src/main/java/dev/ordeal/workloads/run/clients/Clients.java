@@ -12,7 +12,6 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.system.OwnLoad;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.Retry;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -139,12 +138,7 @@ public final class Clients implements AutoCloseable {
             return;
         }
         boolean isBuiltIn = spec.workload().own().isEmpty();
-        unreadable =
-                isBuiltIn
-                                && !scenario.rules()
-                                        .has(ReplaySetting.CLIENTS_TOLERATE_UNREADABLE_ANSWERS)
-                        ? new UnreadableAnswers()
-                        : null;
+        unreadable = isBuiltIn ? new UnreadableAnswers() : null;
         // A log-in, an episode and a test command belong to their node.
         boolean mayMove =
                 isBuiltIn
@@ -153,9 +147,7 @@ public final class Clients implements AutoCloseable {
                                 && scenario.plan().episodes().isEmpty()
                                 && !cluster.sessions().orElseThrow().hasAccounts());
         seekers =
-                mayMove
-                                && spec.versionComparison().isEmpty()
-                                && !scenario.rules().has(ReplaySetting.CLIENTS_STAY_ON_THEIR_NODE)
+                mayMove && spec.versionComparison().isEmpty()
                         ? new LeaderSeekers(pool.regular(), pool.nodeCount())
                         : null;
     }

@@ -3,7 +3,6 @@ package dev.ordeal.workloads.run.clients;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.reach.Reach;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.control.LoadTime;
 import java.util.concurrent.CompletableFuture;
@@ -47,9 +46,6 @@ public final class RecoveryWait {
     }
 
     public static RecoveryWait of(Scenario scenario, Clients clients) {
-        if (scenario.rules().has(ReplaySetting.FAULTS_WAIT_BRIEFLY)) {
-            return brief(() -> clients.ok);
-        }
         boolean isDescribed = scenario.spec().workload().own().isPresent();
         return forFailover(() -> isDescribed ? clients.ok : clients.answeredChanges);
     }

@@ -5,7 +5,6 @@ import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.HistoryLog;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /// The history so far, for checks that judge it before the run ends. It can hold back a round of reads until it is known to be the last one.
@@ -50,9 +49,9 @@ public final class DraftHistory {
         held.clear();
     }
 
-    /// Drops these parts of the held lines, and writes the rest.
-    public void drop(Set<Part> parts) {
-        held.removeIf(line -> parts.contains(line.part));
+    /// Drops this part of the held lines, and writes the rest.
+    public void drop(Part part) {
+        held.removeIf(line -> line.part == part);
         commit();
     }
 

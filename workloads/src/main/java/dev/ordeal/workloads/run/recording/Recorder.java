@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.run.recording;
 
 import dev.ordeal.applicationchecks.declared.DeclaredCheck;
-import dev.ordeal.applicationchecks.declared.FlowRequests;
 import dev.ordeal.checker.history.DataLoss;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryLog;
@@ -30,7 +29,6 @@ import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.ClientSessions;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.recording.DraftHistory.Part;
@@ -75,7 +73,6 @@ public final class Recorder {
     private @Nullable NodeId lastStruckLeader;
     private boolean wasDisturbed;
     private boolean recordsOperations = true;
-    private boolean omitsInterruptedFlows;
     private RunPhase phase = RunPhase.START;
     private long lastNanos = Long.MIN_VALUE;
 
@@ -85,11 +82,7 @@ public final class Recorder {
     /// Creates the recorder for a run of this plan.
     public static Recorder of(
             Scenario scenario, HistoryLog history, Scheduler scheduler, long originNanos) {
-        Recorder recorder = new Recorder(history, scheduler, originNanos, Goals.of(scenario));
-        if (scenario.rules().has(ReplaySetting.HISTORY_OMITS_INTERRUPTED_FLOWS)) {
-            recorder.omitInterruptedFlows();
-        }
-        return recorder;
+        return new Recorder(history, scheduler, originNanos, Goals.of(scenario));
     }
 
     public Recorder(HistoryLog history, Scheduler scheduler, long originNanos) {
@@ -132,11 +125,6 @@ public final class Recorder {
     /// Adds all events to this outline, too. Call it before the first one.
     public void keep(Outline ofRun) {
         outline = ofRun;
-    }
-
-    /// Leaves out the `flow` events that only tell how far an interrupted flow got.
-    void omitInterruptedFlows() {
-        omitsInterruptedFlows = true;
     }
 
     /// Leaves all further operations out of the history. Call it while none is open.
@@ -311,8 +299,7 @@ public final class Recorder {
 
     /// The requests of an open operation.
     public void recordFlow(Map<String, @Nullable Object> requests) {
-        if (recordsOperations
-                && !(omitsInterruptedFlows && FlowRequests.of(requests).isOnlyInterrupted())) {
+        if (recordsOperations) {
             add(now -> new NemesisEvent.Foreign(now, ClientSessions.FLOW, requests));
         }
     }

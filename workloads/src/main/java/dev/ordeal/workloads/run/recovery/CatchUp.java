@@ -6,7 +6,6 @@ import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.system.OwnLoad;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.clients.Clients;
@@ -45,8 +44,7 @@ public final class CatchUp {
     }
 
     public static boolean isNeeded(Scenario scenario, Cluster cluster) {
-        return !scenario.rules().has(ReplaySetting.HEALING_IGNORES_FOLLOWERS)
-                && !scenario.spec().workload().name().equals(OwnLoad.TESTS)
+        return !scenario.spec().workload().name().equals(OwnLoad.TESTS)
                 && cluster.loggedIndexes().values().stream().anyMatch(index -> index >= 0)
                 && scenario.checks().stream()
                         .anyMatch(check -> scenario.roleOf(check) == CheckRole.PROGRESS);

@@ -41,19 +41,12 @@ public final class CheckReads {
     private long retryAfterNanos = Long.MIN_VALUE;
 
     private boolean retries = true;
-    private boolean honoursRetryAfter = true;
 
     /// @param limitNanos the round ends when nothing was answered for this long
     public CheckReads(Clients clients, Scheduler scheduler, long limitNanos) {
         this.clients = clients;
         this.scheduler = scheduler;
         this.limitNanos = limitNanos;
-    }
-
-    /// Makes these reads disregard the time that a server names in `Retry-After`.
-    CheckReads ignoringRetryAfter() {
-        honoursRetryAfter = false;
-        return this;
     }
 
     /// As [#run], with one attempt for each read, unless the server says when to come again.
@@ -130,10 +123,7 @@ public final class CheckReads {
     /// The `Retry-After` of a response; 0 if it has none, or asks for too much.
     private long askedWaitNanos(CallResult result) {
         long asked = Duration.ofSeconds(result.responses().retryAfterSeconds()).toNanos();
-        return honoursRetryAfter
-                        && scheduler.nanos() + asked - lastAnswerNanos <= MAX_RETRY_AFTER_NANOS
-                ? asked
-                : 0;
+        return scheduler.nanos() + asked - lastAnswerNanos <= MAX_RETRY_AFTER_NANOS ? asked : 0;
     }
 
     private void end(int reads) {

@@ -5,7 +5,6 @@ import dev.ordeal.applicationchecks.declared.LateWork;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.nemesis.cluster.Cluster;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.recording.DraftHistory;
@@ -13,7 +12,6 @@ import dev.ordeal.workloads.run.recording.Recorder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -81,9 +79,6 @@ public final class FinalRounds {
                 checks.stream().map(check -> check.allReads(history)).toList();
         List<DeclaredCheck.Read> required =
                 all.stream().flatMap(each -> each.required().stream()).toList();
-        if (plan.rules().has(ReplaySetting.CHECKS_SEND_ONLY_REQUIRED_READS)) {
-            return reads.get().ignoringRetryAfter().run(required);
-        }
         List<DeclaredCheck.Read> optional =
                 all.stream().flatMap(each -> each.optional().stream()).toList();
         return reads.get().run(required).thenCompose(done -> reads.get().runOnce(optional));
@@ -103,10 +98,7 @@ public final class FinalRounds {
     }
 
     private CompletableFuture<Void> waitFor(ReadSchedule.Wait wait) {
-        draft.drop(
-                !plan.rules().has(ReplaySetting.CHECKS_REPEAT_ALL_READS)
-                        ? Set.of(DraftHistory.Part.WORKLOAD)
-                        : Set.of(DraftHistory.Part.WORKLOAD, DraftHistory.Part.CHECK_READ));
+        draft.drop(DraftHistory.Part.WORKLOAD);
         return sleep(cluster, wait.length())
                 .thenRun(() -> recorder.add(now -> LateWork.event(now, wait.note())));
     }

@@ -4,7 +4,6 @@ import dev.ordeal.applicationchecks.declared.DeclaredCheck;
 import dev.ordeal.applicationchecks.declared.LateWork;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.Scenario;
 import java.time.Duration;
@@ -25,7 +24,6 @@ public final class ReadSchedule {
     private final Patience patience;
     private final Duration plannedWait;
     private final Duration longest;
-    private final boolean alwaysReadsAll;
 
     /// The time since healing.
     private Duration waited;
@@ -41,7 +39,6 @@ public final class ReadSchedule {
         declared = plan.spec().finalChecks().declared();
         patience = Patience.of(plan);
         plannedWait = Patience.plannedWait(plan.spec(), plan.rules());
-        alwaysReadsAll = plan.rules().has(ReplaySetting.CHECKS_REPEAT_ALL_READS);
     }
 
     public Step first() {
@@ -63,7 +60,7 @@ public final class ReadSchedule {
                     waitUntil(
                             next,
                             LateWork.note(next, waited, missing.get()),
-                            alwaysReadsAll ? declared : missingWork(findings)));
+                            missingWork(findings)));
         }
         if (!outdated.isEmpty()) {
             Step rest = new Step(Optional.empty(), outdated);

@@ -10,7 +10,6 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.system.FinalChecks;
 import dev.ordeal.nemesis.system.OwnLoad;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.FreshKeys;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -73,9 +72,7 @@ final class KeyScripts {
         this.time = time;
         requests = new EpisodeRequests(workload, cluster, clients, time);
         lanes = cluster.clientNodes().size();
-        paths =
-                new RequestPaths(
-                        comparison, plan.rules().has(ReplaySetting.VERSION_CHECK_REPEATS_NOTHING));
+        paths = new RequestPaths(comparison);
         refusedPaths = Objects.requireNonNull(spec.upgradeFrom()).refusedPaths();
         hasSecondKeys =
                 own.load().stream()

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 /// which requests prepare another one.
 final class RequestPaths {
     private final SerialCheck comparison;
-    private final boolean repeatsNothing;
 
     /// The operations that have not failed at their place in the description.
     private final List<String> operations = new ArrayList<>();
@@ -24,10 +23,8 @@ final class RequestPaths {
     private final Set<List<String>> failedPaths = new HashSet<>();
     private final Set<String> unrepeatable = new HashSet<>();
 
-    /// @param repeatsNothing whether no operation is sent twice or at another place, and a path ends with a read only if that is the last operation
-    RequestPaths(SerialCheck comparison, boolean repeatsNothing) {
+    RequestPaths(SerialCheck comparison) {
         this.comparison = comparison;
-        this.repeatsNothing = repeatsNothing;
         comparison.requests().stream()
                 .map(SerialCheck.Request::operation)
                 .distinct()
@@ -38,13 +35,7 @@ final class RequestPaths {
     List<List<String>> listPaths() {
         List<List<String>> paths = new ArrayList<>();
         for (int length = 1; length <= operations.size(); length++) {
-            List<String> path = List.copyOf(operations.subList(0, length));
-            if (!repeatsNothing || changes(path.getLast()) || length == operations.size()) {
-                paths.add(path);
-            }
-        }
-        if (repeatsNothing) {
-            return paths;
+            paths.add(List.copyOf(operations.subList(0, length)));
         }
         for (String operation : displaced) {
             Stream.of(List.of(operation), followedBy(operations, operation))

@@ -10,7 +10,6 @@ import dev.ordeal.checker.events.VersionChange;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
-import dev.ordeal.nemesis.system.ReplaySetting;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
@@ -54,7 +53,6 @@ public final class VersionProbes implements Rollout.Probes {
     private final LoadTime time;
     private final KeyScripts scripts;
     private final boolean counts;
-    private final boolean usesOldObjects;
     private final Duration settle;
     private final Patience patience;
 
@@ -81,7 +79,6 @@ public final class VersionProbes implements Rollout.Probes {
         time = new LoadTime(cluster.scheduler(), new CompletableFuture<>());
         scripts = new KeyScripts(plan, cluster, clients, time);
         counts = plan.onlyComparesVersions();
-        usesOldObjects = !plan.rules().has(ReplaySetting.VERSION_CHECK_USES_ONLY_FRESH_KEYS);
         Duration usual = spec.cluster().isVirtual() ? SETTLE_IN_SIMULATION : SETTLE_IN_REAL_TIME;
         settle = comparison.waits() ? usual : spec.workload().own().orElseThrow().settle();
         patience = Patience.ofVersionCheck(plan);
@@ -147,9 +144,6 @@ public final class VersionProbes implements Rollout.Probes {
 
     @Override
     public CompletableFuture<Void> beforeDeployment(int states) {
-        if (!usesOldObjects) {
-            return completedFuture(null);
-        }
         Stream.generate(this::newBatch).limit(states).forEach(oldObjects::add);
         return prepare(oldObjects);
     }

@@ -29,19 +29,13 @@ final class RequestPathsTest {
 
     @Test
     void anOperationThatFailsAtItsPlaceIsSentWhereItWorks() {
-        assertThat(afterWarmUp(new RequestPaths(ARCHIVE, /* repeatsNothing= */ false)))
+        assertThat(afterWarmUp(new RequestPaths(ARCHIVE)))
                 .containsExactlyInAnyOrder(
                         List.of("archive"),
                         List.of("archive", "archive"),
                         List.of("archive", "restore"),
                         List.of("rename"),
                         List.of("rename", "rename"));
-    }
-
-    @Test
-    void anOldPlanLeavesItOut() {
-        assertThat(afterWarmUp(new RequestPaths(ARCHIVE, /* repeatsNothing= */ true)))
-                .containsExactly(List.of("archive"));
     }
 
     private static List<List<String>> afterWarmUp(RequestPaths paths) {

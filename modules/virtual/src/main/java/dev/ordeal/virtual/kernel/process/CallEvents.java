@@ -106,7 +106,7 @@ final class CallEvents {
                     : new Event(program.nanos(), program.name, Event.LOG + " " + words, line);
         }
         Datagrams socket = description.datagrams();
-        if (socket != null && program.events().includeDatagrams()) {
+        if (socket != null) {
             InetSocketAddress to = description.destination(thread.memory(), name.getAsLong());
             List<Iovec> packet = buffers.get();
             return to == null

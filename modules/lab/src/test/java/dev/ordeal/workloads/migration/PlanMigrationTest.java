@@ -1,0 +1,90 @@
+package dev.ordeal.workloads.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.Scenario;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class PlanMigrationTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Path PLAN =
+            Path.of("src/test/resources/released/270f23da/programs/sim/plan.json");
+
+    @TempDir private Path directory;
+
+    /// A plan of 0.5.0 with another version and other rules.
+    private static ObjectNode plan(int version, String rules) throws IOException {
+        return PlanJson.parse(PLAN).put("version", version).set("rules", JSON.readTree(rules));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    7  | "hasLegacyReads": true
+                    8  | "hasShortWaits": true
+                    9  | "plannedInVersion": 7, "hasShortWaits": true
+                    10 | "replaySettings": ["final-reads-ask-one-node"]
+                    """)
+    void rulesThatImitatedAnEarlierRunnerAreDroppedAndOthersStay(int version, String rules)
+            throws IOException {
+        String ignored = "\"ignoredChecks\": [\"commit\"]";
+
+        Scenario read = PlanJson.read(plan(version, "{%s, %s}".formatted(rules, ignored)));
+
+        assertThat(read).isEqualTo(PlanJson.read(plan(11, "{" + ignored + "}")));
+        assertThat(read.rules().judging().ignoredChecks()).containsExactly("commit");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    11 | {"replaySettings": []}         | replaySettings
+                    11 | {"startTimeout": 5}            | startTimeout
+                    11 | {"allowedFailures": ["/(/"]}   | rules
+                    11 | {"claim": null}                | claim
+                    11 | []                             | rules
+                    9  | []                             | rules
+                    """)
+    void aWrongRuleIsRefusedByItsName(int version, String rules, String name) throws IOException {
+        ObjectNode plan = plan(version, rules);
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> PlanJson.read(plan))
+                .withMessageContaining(name);
+    }
+
+    /// A tool that sorts keys puts the version behind the arrivals.
+    @Test
+    void theVersionMayComeLast() throws IOException {
+        ObjectNode sorted = (ObjectNode) JSON.readTree(PLAN.toFile());
+        sorted.set("version", sorted.remove("version"));
+        Path file = Files.writeString(directory.resolve("plan.json"), sorted.toString());
+
+        assertThat(PlanJson.read(file)).isEqualTo(PlanJson.read(PLAN));
+        assertThat(PlanJson.isOlder(file)).isTrue();
+    }
+
+    @Test
+    void aPlanThatIsStoredAgainIsNoLongerOlder() throws IOException {
+        Path file = directory.resolve("plan.json");
+
+        PlanJson.write(PlanJson.read(PLAN), file);
+
+        assertThat(PlanJson.isOlder(PLAN)).isTrue();
+        assertThat(PlanJson.isOlder(file)).isFalse();
+    }
+}

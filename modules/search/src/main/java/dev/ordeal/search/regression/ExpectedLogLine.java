@@ -1,0 +1,34 @@
+package dev.ordeal.search.regression;
+
+import dev.ordeal.nemesis.system.LogRules;
+import dev.ordeal.results.record.Secrets;
+import dev.ordeal.workloads.plan.RunRules;
+import dev.ordeal.workloads.plan.Scenario;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Lets a retest find a bug whose symptom is a logged line with the level FATAL. By itself, that level is no failure.
+final class ExpectedLogLine {
+    private static final String LOGGED = "a node reported a failure: ";
+
+    /// What stands for a control character, a number, a date, a tab, a cut or a secret in the symptom of a bug.
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("\\\\u\\w*|N|…| {2,}|" + Pattern.quote(Secrets.MASK));
+
+    private ExpectedLogLine() {}
+
+    /// Makes the line that a symptom quotes a failure in runs of the plan. Any other symptom leaves the plan as it is.
+    static Scenario addTo(Scenario plan, String symptom) {
+        if (!symptom.startsWith(LOGGED)
+                || !LogRules.pattern(LogRules.LOG_LEVEL).matcher(symptom).find()) {
+            return plan;
+        }
+        String line =
+                PLACEHOLDER
+                        .splitAsStream(symptom.substring(LOGGED.length()))
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining(".*?", "/", "/"));
+        RunRules rules = plan.rules();
+        return plan.withRules(rules.with(rules.judging().keepingLogLine(line)));
+    }
+}
