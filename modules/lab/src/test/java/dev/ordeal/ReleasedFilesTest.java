@@ -150,7 +150,8 @@ final class ReleasedFilesTest {
         "a182eaa1, invariants, a read was served without a quorum",
         "437e636e, declared-lists, second declaration",
         "e6e91d45, invariants, a read was served without a quorum",
-        "270f23da, invariants, a read was served without a quorum"
+        "270f23da, invariants, a read was served without a quorum",
+        "7f742185, invariants, a read was served without a quorum"
     })
     void judgesVerifiesAndRepeatsRecords(String release, String check, String sentence)
             throws IOException {
@@ -172,7 +173,10 @@ final class ReleasedFilesTest {
         "e6e91d45, one-jvm, 1, stale read of k1",
         "e6e91d45, virtual-power, 0, 36 operations on 1 key are linearizable",
         "365a9e97, night/runs/20261230-225943-my-store-register-partition, 1, stale read of k1",
-        "270f23da, night/runs/20270104-160326-my-store-register-partition, 1, stale read of k1"
+        "270f23da, night/runs/20270104-160326-my-store-register-partition, 1, stale read of k1",
+        "e8cdd63f, night/runs/20270103-003405-counter-partition+kill, 0, every check holds",
+        "7f742185, shop/night/runs/20270105-091031-shrunk-shop-operations-no-faults, 1, KeyError",
+        "7f742185, shop/night/runs/20270105-091101-counter-partition+kill, 0, every check holds"
     })
     void judgesAndVerifiesRecordsOfVirtualTime(
             String release, String run, int exitCode, String sentence) throws IOException {
@@ -304,7 +308,7 @@ final class ReleasedFilesTest {
     /// Programs read what `check --json` prints. Every check has an input, and what each release printed for it: no key is gone, and
     /// what nights remember is the same.
     @ParameterizedTest
-    @ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45", "365a9e97", "270f23da"})
+    @ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45", "365a9e97", "270f23da", "7f742185"})
     void printsEveryKeyOfEveryCheck(String release) throws IOException {
         Path checks = copy("checks");
         List<String> inputs = Files.readAllLines(checks.resolve("arguments.txt"));
@@ -339,7 +343,7 @@ final class ReleasedFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a182eaa1", "e6e91d45", "270f23da"})
+    @ValueSource(strings = {"a182eaa1", "e6e91d45", "270f23da", "7f742185"})
     void printsEveryKeyForARecord(String release) throws IOException {
         Path json = FILES.resolve(release + "/json");
         ordeal("check", copy(release + "/record").toString(), "--json");
