@@ -130,24 +130,24 @@ final class AttachedHost extends PublishedHost<String> {
         published.put(node, commands.ask("port", () -> system.addresses(node)));
     }
 
-    /// A container loses its helper when it ends. One that exits right after its start has neither addresses nor a helper, and is left to
-    /// the watch, like any other node that ends.
+    /// Finds the addresses of a node that was started, and gives its container a new helper.
+    ///
+    /// A node that exits right after its start may have no addresses, and is left to the watch like any other node that ends. Its
+    /// start is noted all the same. Otherwise the watch would examine its previous life, and blame Ordeal's kill on somebody else.
     private void noteStart(NodeId node) {
         var unused = life(node);
         String startedAt = system.startedAt(node);
         try {
             locate(node);
-            started.put(node, startedAt);
-            if (containers != null) {
-                String container =
-                        commands.ask("ps", () -> ((InContainers) system).container(node));
-                containers.started(node, container);
-            }
         } catch (ClusterException e) {
             if (life(node) != Life.DEAD && startedAt.equals(system.startedAt(node))) {
                 throw e;
             }
-            started.put(node, startedAt);
+        }
+        started.put(node, startedAt);
+        if (containers != null) {
+            containers.started(
+                    node, commands.ask("ps", () -> ((InContainers) system).container(node)));
         }
     }
 
@@ -165,6 +165,13 @@ final class AttachedHost extends PublishedHost<String> {
     public void requireNotStoppedFromOutside(NodeId node) {
         if (containers != null) {
             containers.disturbances().requireNotStoppedFromOutside(node);
+        }
+    }
+
+    @Override
+    public void expectEndByCommand(NodeId node) {
+        if (containers != null) {
+            containers.disturbances().forget(node);
         }
     }
 

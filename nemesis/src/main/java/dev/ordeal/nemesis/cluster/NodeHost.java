@@ -167,6 +167,9 @@ public interface NodeHost extends Shells, AutoCloseable {
     /// Throws [ClusterException.EnvironmentFailed] if a node that should run was ended by somebody else. Called when it is found dead.
     default void requireNotStoppedFromOutside(NodeId node) {}
 
+    /// A command of a fault may end this node before its next start. That end must not count as a stop from outside.
+    default void expectEndByCommand(NodeId node) {}
+
     /// Throws [ClusterException.EnvironmentFailed] if somebody else has paused a running node, or has disconnected it. Called at the end
     /// of the run.
     default void requireUndisturbed(NodeId node) {}

@@ -84,7 +84,8 @@ final class CommandEngine implements ContainerEngine {
     @Override
     public Inspection inspect(String container) throws IOException {
         String format =
-                "{{.HostConfig.PidMode}}|{{.HostConfig.NetworkMode}}|{{.Id}}|{{.State.Running}}"
+                "{{.HostConfig.PidMode}}|{{.HostConfig.NetworkMode}}|{{.Id}}"
+                        + "|{{and .State.Running (not .State.Restarting)}}"
                         + "|{{.State.Paused}}|{{.State.StartedAt}}|{{.State.OOMKilled}}|{{.HostConfig.Memory}}"
                         + "{{range $name, $network := .NetworkSettings.Networks}}|{{$name}}"
                         + "|{{$network.IPAddress}}|{{$network.GlobalIPv6Address}}{{end}}";

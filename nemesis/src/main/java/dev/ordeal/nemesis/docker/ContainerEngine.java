@@ -37,7 +37,7 @@ public interface ContainerEngine {
 
     /// The state of a container.
     ///
-    /// @param isRunning also while it is paused
+    /// @param isRunning also while it is paused, but not while it waits for its restart policy
     /// @param startedAt when it was last started, on the engine's clock
     record State(
             String id,

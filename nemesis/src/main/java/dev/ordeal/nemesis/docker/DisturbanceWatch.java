@@ -54,8 +54,8 @@ public final class DisturbanceWatch {
         inspectsPeriodically = false;
     }
 
-    /// Stops watching a node until [#noteStarted] is called.
-    void forget(NodeId node) {
+    /// Stops watching a node until its next start.
+    public void forget(NodeId node) {
         containers.remove(node);
     }
 

@@ -124,7 +124,8 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
         return Inspection.of(
                 new State(
                         found.getId(),
-                        Boolean.TRUE.equals(state.getRunning()),
+                        Boolean.TRUE.equals(state.getRunning())
+                                && !Boolean.TRUE.equals(state.getRestarting()),
                         Boolean.TRUE.equals(state.getPaused()),
                         ContainerEngine.parseTime(state.getStartedAt()),
                         Boolean.TRUE.equals(state.getOOMKilled()),

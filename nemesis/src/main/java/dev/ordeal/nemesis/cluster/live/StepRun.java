@@ -146,6 +146,7 @@ final class StepRun {
                         .takeWhile(step -> !endsTarget(step))
                         .anyMatch(step -> step.action() instanceof FaultStep.Run)) {
             targets().forEach(node -> tools.watch.of(node).excuse(excuse));
+            targets().forEach(host::expectEndByCommand);
         }
         return runAll("do", fault.steps())
                 .thenCompose(done -> runProbe())

@@ -63,4 +63,5 @@ class Server(http.server.ThreadingHTTPServer):
         pass
 
 
-Server(("0.0.0.0", 8000), Handler).serve_forever()
+host, port = os.environ.get("LISTEN", "0.0.0.0:8000").split(":")
+Server((host, int(port)), Handler).serve_forever()
