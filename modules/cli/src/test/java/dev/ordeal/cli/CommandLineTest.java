@@ -64,8 +64,7 @@ final class CommandLineTest {
         String name = "help" + (command.isEmpty() ? "" : "-" + command.replace(' ', '-')) + ".txt";
         if (System.getProperty("rewrite") != null) {
             Files.writeString(
-                    Path.of("src/test/resources/dev/ordeal/cli").resolve(name),
-                    out.toString());
+                    Path.of("src/test/resources/dev/ordeal/cli").resolve(name), out.toString());
             return;
         }
         assertThat(out.toString()).isEqualTo(resource(name));

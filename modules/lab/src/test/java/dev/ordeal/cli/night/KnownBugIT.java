@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 final class KnownBugIT {
     private static final Path SOURCES =
-            Path.of(System.getProperty("ordeal.home"), "modules/benchmarks/src/main/resources/benchmarks/raft");
+            Path.of(
+                    System.getProperty("ordeal.home"),
+                    "modules/benchmarks/src/main/resources/benchmarks/raft");
 
     @TempDir private Path folder;
 

@@ -31,7 +31,8 @@ final class StacksIT {
     }
 
     private void copy(String stack) throws IOException {
-        command("cp \"$1\"/modules/lab/src/test/resources/stacks/* \"$1\"/examples/wallet/postgres.sh .");
+        command(
+                "cp \"$1\"/modules/lab/src/test/resources/stacks/* \"$1\"/examples/wallet/postgres.sh .");
         Files.copy(folder.resolve(stack + ".yaml"), folder.resolve("ordeal.yaml"));
     }
 

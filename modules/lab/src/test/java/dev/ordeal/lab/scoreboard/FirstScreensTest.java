@@ -112,8 +112,7 @@ final class FirstScreensTest {
     void eachRuleOfTheObserversHasATitle() throws IOException {
         Pattern rule = Pattern.compile("broken\\(\\s*\"([a-z][^\"]+)\",");
         List<String> titles = new ArrayList<>();
-        try (Stream<Path> sources =
-                Files.list(Path.of("src/main/java/dev/ordeal/lab/raft/sim"))) {
+        try (Stream<Path> sources = Files.list(Path.of("src/main/java/dev/ordeal/lab/raft/sim"))) {
             for (Path source : sources.toList()) {
                 rule.matcher(Files.readString(source))
                         .results()
