@@ -170,7 +170,7 @@ enum HelpLayout {
         String last =
                 internalSection(
                         "Commands for Ordeal's own Raft service and benchmarks",
-                        take(commands, internal),
+                        take(commands, withRelatives(internal, sources)),
                         help::commandList,
                         "");
         String rare =

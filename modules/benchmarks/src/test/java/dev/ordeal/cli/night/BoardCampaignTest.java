@@ -1,11 +1,15 @@
 package dev.ordeal.cli.night;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.cli.Main;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The laboratory tells a night which commands search its boards.
 @Tag("landing")
@@ -24,5 +28,13 @@ final class BoardCampaignTest {
     void aRealBugIsSearchedForAgainByItsRow() {
         assertThat(campaign(Campaign.Kind.BOARD, "all").ofBug("some-row"))
                 .containsExactly("real-bugs", "--rows", "some-row");
+    }
+
+    @Test
+    void anUnknownRowIsRefusedBeforeTheNightBegins(@TempDir Path results) {
+        assertThatThrownBy(() ->
+                        campaign(Campaign.Kind.BOARD, "nosuch")
+                                .requireValid(Main.commandLine(), results))
+                .hasMessageContaining("there is no row");
     }
 }

@@ -120,6 +120,11 @@ record Campaign(
     }
 
     private void requireOptions(@Nullable CommandLine command) {
+        if (command == null && kind == Kind.BOARD) {
+            throw new WrongArgument(
+                    "the campaign \"%s\": the search for real bugs is only in a clone of Ordeal's repository",
+                    name);
+        }
         if (command == null) {
             throw new WrongArgument(
                     "the campaign \"%s\": this ordeal has no command %s", name, kind.command());
