@@ -41,14 +41,15 @@ final class ReleasedPlansIT {
         assertReplays("270f23da", "sim", 0, "VALID: every check holds");
     }
 
-    /// `stored-again` is the plan `virtual` of `e6e91d45`, as 0.5.0 stored it after a replay.
+    /// `stored-again` is the plan `virtual` of `e6e91d45`, as a later release stored it after a replay: 0.6.0 with its replay settings.
     @Tag("nightly")
     @ParameterizedTest
     @CsvSource({
         "e6e91d45, virtual, 1, VIOLATED: .*stale read of k1",
         "e6e91d45, virtual-power, 0, VALID: every check holds",
         "270f23da, virtual, 1, VIOLATED: .*stale read of k1",
-        "270f23da, stored-again, 1, VIOLATED: .*stale read of k1"
+        "270f23da, stored-again, 1, VIOLATED: .*stale read of k1",
+        "7f742185, stored-again, 1, VIOLATED: .*stale read of k1"
     })
     void aPlanMeansWhatItMeant(String release, String run, int exitCode, String verdict)
             throws Exception {
@@ -57,12 +58,13 @@ final class ReleasedPlansIT {
     }
 
     @Tag("nightly")
-    @Test
-    void aRegressionFileStillFindsItsBug() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"270f23da, stale-read.json", "7f742185, stale-read.json", "7f742185, like.json"})
+    void aRegressionFileStillFindsItsBug(String release, String file) throws Exception {
         assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
-        List<String> retest = List.of("retest", "stale-read.json", "--results=" + results);
+        List<String> retest = List.of("retest", file, "--results=" + results);
 
-        assertThat(NewJvm.ordeal(programsOf("270f23da"), retest))
+        assertThat(NewJvm.ordeal(programsOf(release), retest))
                 .contains("VIOLATED: still there")
                 .endsWith("exit code 1");
     }
@@ -73,6 +75,7 @@ final class ReleasedPlansIT {
         List<String> replay = List.of("replay", run + "/plan.json", "--results=" + results);
 
         assertThat(NewJvm.ordeal(programs, replay))
+                .contains("note: an older Ordeal stored this plan")
                 .containsPattern(verdict)
                 .endsWith("exit code " + exitCode);
 

@@ -3,8 +3,10 @@ package dev.ordeal.workloads.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.search.regression.RegressionFile;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
 import java.io.IOException;
@@ -17,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class PlanMigrationTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Path PLAN =
-            Path.of("src/test/resources/released/270f23da/programs/sim/plan.json");
+    private static final Path RELEASED = Path.of("src/test/resources/released");
+    private static final Path PLAN = RELEASED.resolve("270f23da/programs/sim/plan.json");
 
     @TempDir private Path directory;
 
@@ -65,6 +67,40 @@ final class PlanMigrationTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PlanJson.read(plan))
                 .withMessageContaining(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2, 1741c1c/plan.json",
+        "4, a182eaa1/plan.json",
+        "5, 365a9e97/plan.json",
+        "6, d66cbbef/programs/forgetful-run/plan.json",
+        "7, 2361dd8d/programs/night/plans/1a178641f2.json",
+        "8, e8cdd63f/programs/night/runs/20270103-003405-counter-partition+kill/plan.json",
+        "9, 270f23da/plan.json",
+        "10, 7f742185/programs/stored-again/plan.json"
+    })
+    void aPlanOfEveryVersionKeepsItsOperationsAndFaults(int version, String name)
+            throws IOException {
+        Path file = RELEASED.resolve(name);
+        JsonNode stored = JSON.readTree(file.toFile());
+        assertThat(stored.path("version").intValue()).isEqualTo(version);
+
+        Scenario read = RegressionFile.read(file, system -> systemOf(name, system)).plan();
+
+        assertThat(read.plan().arrivals()).hasSize(stored.path("arrivals").size());
+        assertThat(read.strikes()).hasSize(stored.path("strikes").size());
+        assertThat(PlanJson.read(PlanJson.write(read))).isEqualTo(read);
+    }
+
+    /// A plan names its description relative to the programs of its release.
+    private static String systemOf(String plan, String stored) {
+        return stored.endsWith(".yaml")
+                ? RELEASED.resolve(Path.of(plan).getName(0))
+                        .resolve("programs")
+                        .resolve(stored)
+                        .toString()
+                : stored;
     }
 
     /// A tool that sorts keys puts the version behind the arrivals.
