@@ -102,7 +102,8 @@ final class ArchitectureTest {
     };
 
     /// The classes that read a stored format.
-    private static final List<String> READERS = List.of("PlanJson", "PlanText");
+    private static final List<String> READERS =
+            List.of("PlanJson", "PlanText", "Journal", "CorpusFile", "SearchShard");
 
     private static final String REAL_DATE =
             "java\\.(lang\\.System\\.currentTimeMillis|time\\.\\w+\\.(now|system\\w*))\\(.*|java\\.util\\.Date\\.<init>\\(\\)";

@@ -20,7 +20,7 @@ public record ShardFile(String command, Shard shard, JsonNode work, JsonNode res
     /// What the names of these files look like.
     public static final String NAME = ".+-\\d+-of-\\d+\\.json";
 
-    /// Version 1 did not have the field, and its searches have no list of experiments. Version 3 adds to the bounds of a search.
+    /// The envelope is the same in all versions, except that the first has no such field. Whoever reads the results migrates them.
     private static final int VERSION = 3;
 
     private static final String VERSION_FIELD = "formatVersion";

@@ -7,7 +7,6 @@ import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.search.guided.Discovery;
 import dev.ordeal.search.guided.Reach;
-import dev.ordeal.search.guided.SearchBounds;
 import dev.ordeal.search.guided.SearchSummary;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.PrintWriter;
@@ -70,8 +69,7 @@ final class SearchText {
         }
         summary.known()
                 .forEach(found -> out.printf("  known: %s%n", Printable.line(found.label())));
-        SearchBounds bounds = summary.bounds();
-        boolean isApplication = bounds != null && !bounds.grid().isEmpty();
+        boolean isApplication = !summary.bounds().grid().isEmpty();
         if (summary.tries() > 0) {
             summary.rows().forEach(row -> out.println(Printable.line(row)));
         }

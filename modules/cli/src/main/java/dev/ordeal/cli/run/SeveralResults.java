@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param seeds how many runs were wanted
 /// @param rest why there were no more; null: there are all
-/// @param notes remarks in files of earlier versions
+/// @param notes the remarks that the file of a shard may have
 record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<String> notes) {
     record Rest(ExitCode code, String why) {}
 

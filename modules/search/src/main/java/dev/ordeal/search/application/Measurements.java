@@ -49,12 +49,11 @@ import org.jspecify.annotations.Nullable;
 /// @param calibration of the time before the first strike; null unless the try had no strikes, or began with a long history
 /// @param startCost null for applications, and if the nodes start cheaply
 /// @param profile null unless the try was a [Survey]
-/// @param episodes null in the journals of earlier releases
 /// @param serial null unless the try had serial episodes
-/// @param counted the texts of the faults of which a strike counted, and the ids of the mistakes that had an opportunity; null in earlier releases
+/// @param counted the texts of the faults of which a strike counted, and the ids of the mistakes that had an opportunity; null if that was not recorded
 /// @param writes the decoded ones, if the search has the serial check
 /// @param transfers null if the try had none
-/// @param survey null for applications, for tries with drawn faults, and in the journals of earlier releases
+/// @param survey null for applications, and for tries with drawn faults
 public record Measurements(
         long activeNanos,
         long longestFaultNanos,
@@ -65,7 +64,7 @@ public record Measurements(
         @Nullable Calibration calibration,
         @Nullable StartCost startCost,
         @Nullable Profile profile,
-        @Nullable EpisodeResults episodes,
+        EpisodeResults episodes,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialLesson serial,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> counted,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)

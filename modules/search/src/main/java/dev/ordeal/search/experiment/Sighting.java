@@ -4,7 +4,7 @@ import dev.ordeal.applicationchecks.serial.Anomaly;
 
 /// An anomaly that an experiment has shown. The files of shards and nights store these components.
 ///
-/// @param experiment its id; empty if the journal of an earlier release has the anomaly
+/// @param experiment its id; empty if it is unknown
 /// @param fault that of a retry, since a crash and a lost answer show different bugs; empty for a race
 /// @param reason why it was dismissed, or why the last attempt could not confirm it
 /// @param attempts how many runs were made to confirm it

@@ -8,7 +8,6 @@ import dev.ordeal.search.Rng;
 import dev.ordeal.search.application.Calibration;
 import dev.ordeal.search.application.Combination;
 import dev.ordeal.search.application.EpisodeDesigns;
-import dev.ordeal.search.application.EpisodeResults;
 import dev.ordeal.search.application.Grid;
 import dev.ordeal.search.application.Measurements;
 import dev.ordeal.search.application.Passes;
@@ -67,7 +66,7 @@ final class ApplicationPlanner {
 
     private enum Other implements Assignment {
         SURVEY,
-        /// A try of an earlier release.
+        /// A stored try whose plan is unknown.
         UNKNOWN
     }
 
@@ -162,7 +161,7 @@ final class ApplicationPlanner {
         return !space.fixed().contains(Space.Part.KEYS);
     }
 
-    /// Puts a try of an earlier release before the surveys.
+    /// Puts a try whose plan is unknown before the surveys.
     void insertUnknownTry() {
         assignments.addFirst(Other.UNKNOWN);
     }
@@ -216,7 +215,7 @@ final class ApplicationPlanner {
         Measurements measured = seen.measurements();
         Assignment assignment = assignments.get(index);
         boolean hasVerdict = seen.result() == ExitCode.VALID || seen.result() == ExitCode.VIOLATED;
-        if (serial != null && measured != null) {
+        if (serial != null) {
             serial.noteWrites(measured.writes());
         }
         if (serial != null && assignment instanceof OfSerialCheck(var turn)) {
@@ -235,16 +234,7 @@ final class ApplicationPlanner {
             list.countCrowd();
         }
         if (passes != null && assignment instanceof OfPass(var turn)) {
-            passes.learn(
-                    turn,
-                    Optional.ofNullable(measured)
-                            .map(Measurements::episodes)
-                            .orElse(EpisodeResults.NONE),
-                    hasVerdict,
-                    seen.result() == ExitCode.VIOLATED);
-        }
-        if (measured == null) {
-            return List.of();
+            passes.learn(turn, measured.episodes(), hasVerdict, seen.result() == ExitCode.VIOLATED);
         }
         for (Site site : measured.sites()) {
             grid.add(
@@ -280,7 +270,7 @@ final class ApplicationPlanner {
     /// Takes a try of the generation that is over.
     void learn(int index, Observation seen) {
         Measurements measured = seen.measurements();
-        if (measured == null || assignments.get(index) instanceof OfUpgrade) {
+        if (assignments.get(index) instanceof OfUpgrade) {
             return;
         }
         crowds.learn(assignments.get(index) instanceof OfCrowd(var crowd) ? crowd : null, seen);

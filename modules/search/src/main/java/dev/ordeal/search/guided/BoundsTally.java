@@ -37,7 +37,7 @@ final class BoundsTally {
         activeNanos += seen.activeNanos();
         Measurements measured = seen.measurements();
         boolean isViolated = seen.result() == ExitCode.VIOLATED;
-        if (measured == null || !(isViolated || seen.result() == ExitCode.VALID)) {
+        if (!(isViolated || seen.result() == ExitCode.VALID)) {
             return;
         }
         Transfers transfers = Objects.requireNonNullElse(measured.transfers(), Transfers.NONE);

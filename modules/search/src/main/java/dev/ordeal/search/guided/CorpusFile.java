@@ -1,8 +1,6 @@
 package dev.ordeal.search.guided;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
@@ -10,6 +8,7 @@ import dev.ordeal.search.coverage.Candidate;
 import dev.ordeal.search.coverage.Corpus;
 import dev.ordeal.search.coverage.Feature;
 import dev.ordeal.search.experiment.EarlierSearches;
+import dev.ordeal.search.migration.CorpusMigration;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
@@ -23,29 +22,23 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.jspecify.annotations.Nullable;
 
 /// The best plans of a search, from which a later search starts. They are not run again, only mutated, so they cost no tries.
 ///
 /// @param description the fingerprint of the system's description. With another one, the plans may have faults or settings that it forbids
-/// @param searches what it and those before it have tested; null before version 3
-/// @param programs the build with which those experiments have passed; null before version 3
-/// @param surveys those of a replicated system with that build; empty before version 4
-/// @param finished only in version 2: by the id of an experiment, how often searches have finished it with any build
+/// @param searches what it and those before it have tested
+/// @param programs the build with which those experiments have passed
+/// @param surveys those of a replicated system with that build
 record CorpusFile(
         int formatVersion,
         String description,
         List<StoredPlan> plans,
-        @Nullable EarlierSearches searches,
-        @Nullable ProgramFingerprints programs,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Surveys.Finished> surveys,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
-                Map<String, Integer> finished) {
+        EarlierSearches searches,
+        ProgramFingerprints programs,
+        List<Surveys.Finished> surveys) {
     private static final int VERSION = 4;
     private static final int MAX_PLANS = 60;
 
@@ -90,8 +83,7 @@ record CorpusFile(
                                 plans,
                                 searches,
                                 programs,
-                                surveys,
-                                Map.of()));
+                                surveys));
             }
             Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
@@ -110,7 +102,7 @@ record CorpusFile(
 
     /// Empty unless it is known that the build and the description are still the same.
     Optional<ProgramFingerprints> unchangedPrograms(RunSpec spec) {
-        return Optional.ofNullable(programs)
+        return Optional.of(programs)
                 .filter(stored ->
                         !stored.equals(ProgramFingerprints.NONE) && stored.changes(spec).isEmpty());
     }
@@ -122,19 +114,11 @@ record CorpusFile(
                 : List.of();
     }
 
-    EarlierSearches earlierSearches() {
-        if (searches != null) {
-            return searches;
-        }
-        Map<String, EarlierSearches.Tested> tested = new TreeMap<>();
-        finished.forEach(
-                (id, count) -> tested.put(id, new EarlierSearches.Tested(Math.min(1, count), 0)));
-        return new EarlierSearches(1, tested, List.of());
-    }
-
     private static CorpusFile read(Path file) throws IOException {
         try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
-            return StoredJson.JSON.readValue(in, CorpusFile.class);
+            ObjectNode corpus = StoredJson.JSON.readValue(in, ObjectNode.class);
+            CorpusMigration.migrate(corpus);
+            return StoredJson.JSON.treeToValue(corpus, CorpusFile.class);
         }
     }
 

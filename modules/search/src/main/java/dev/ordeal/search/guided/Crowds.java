@@ -128,9 +128,6 @@ final class Crowds {
     /// @param crowd null if the try had episodes
     void learn(@Nullable Crowd crowd, Observation seen) {
         Measurements measured = seen.measurements();
-        if (measured == null) {
-            return;
-        }
         measured.timers().forEach(timer -> timers.add(timer.nanos()));
         if (Crowd.FAILOVER.equals(crowd)
                 && seen.outageNanos() > MIN_FAILOVER_NANOS + 4 * calibration.operationNanos()) {

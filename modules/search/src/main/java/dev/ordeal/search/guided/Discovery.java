@@ -5,24 +5,19 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.applicationchecks.serial.Anomaly;
-import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.results.night.Signature;
-import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.results.report.summary.Summary;
-import dev.ordeal.search.regression.RegressionFile;
-import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.Confirmed;
 import dev.ordeal.search.triage.Triaged;
 import dev.ordeal.search.triage.Violation;
 import dev.ordeal.workloads.plan.Scenario;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// @param run the directory of its record, with the shrunk `plan.json`; empty if the bug was known
 /// @param cpuSeconds what the command had used on this machine when the try was judged
 /// @param hasPowerFailure whether the shrunk plan has one
-/// @param signature null in the files of earlier releases
+/// @param signature null if it was not recorded
 /// @param anomaly null unless the serial check has found it
 /// @param leavesDataRight whether only the answers of that anomaly are wrong
 /// @param damage the wrong field and the call that wrote it, as its report names them; empty if it does not
@@ -127,35 +122,6 @@ public record Discovery(
                 ? sentence
                 : "after a power failure of %1$s: %2$s (if you accept that, write  tolerates: {\"power:%1$s\": false})"
                         .formatted(withoutPower.getFirst(), sentence);
-    }
-
-    /// Gives a finding of an earlier release its signature. If its record is gone or damaged it gets none, and the search reports the bug
-    /// once more.
-    Discovery identified(Path results, String system) {
-        return signature != null
-                ? this
-                : new Discovery(
-                        index,
-                        cause,
-                        sentence,
-                        run,
-                        cpuSeconds,
-                        hasPowerFailure,
-                        recordedBug(results, system).map(BugId::toSignature).orElse(null),
-                        anomaly,
-                        leavesDataRight,
-                        damage);
-    }
-
-    private Optional<BugId> recordedBug(Path results, String system) {
-        RunDirectory record =
-                new RunDirectory(results.resolve("runs").resolve(Path.of(run).getFileName()));
-        try {
-            Scenario plan = RegressionFile.read(record.plan(), stored -> system).plan();
-            return BugId.first(plan, VerdictJson.read(record.verdict()));
-        } catch (RecordException | UncheckedIOException | IllegalArgumentException e) {
-            return Optional.empty();
-        }
     }
 
     /// The same finding, whose record has moved.

@@ -87,7 +87,7 @@ public final class Exploration {
     private final BudgetEstimate estimate = new BudgetEstimate();
     private long lastNewNanos = System.nanoTime();
     private int nextIndex;
-    private boolean hasTriesOfEarlierRelease;
+    private boolean hasUnknownPlans;
 
     /// Ends the time that is reserved for confirmations after the budget.
     private Cancellation reserve = interrupt;
@@ -117,9 +117,9 @@ public final class Exploration {
                             .orElseGet(() -> CorpusFile.explainRefusal(journal.initialCorpus())));
         }
         triage = new SearchTriage(plans.planner, results, known, listener, page, interrupt);
-        journal.replay(this::replay);
+        journal.replay(space, results, this::replay);
         plans.serial().ifPresent(SerialSearch::resume);
-        if (hasTriesOfEarlierRelease && plans.application().isPresent()) {
+        if (hasUnknownPlans && plans.application().isPresent()) {
             listener.note(
                     "note: an earlier release began this search. Its findings stay, but its experiments are repeated");
         }
@@ -132,19 +132,9 @@ public final class Exploration {
     private void replay(Journal.Entry entry) {
         switch (entry) {
             case Journal.Line line -> {
-                List<Discovery> discoveries =
-                        line.discoveries().stream()
-                                .map(found -> found.identified(results, space.base().system()))
-                                .toList();
-                hasTriesOfEarlierRelease |= line.evaluatedChecks() == null;
-                learn(
-                        new Journal.Line(
-                                line.lesson(),
-                                discoveries,
-                                line.unlearnedIndex(),
-                                line.syscalls(),
-                                line.evaluatedChecks()));
-                discoveries.forEach(triage::remember);
+                hasUnknownPlans |= line.isPlanUnknown();
+                learn(line);
+                line.discoveries().forEach(triage::remember);
             }
             case Journal.Anomalies anomalies -> plans.learn(anomalies);
             case Journal.Confirmation confirmation -> {
@@ -422,7 +412,8 @@ public final class Exploration {
                         triaged.discoveries,
                         isLearned ? null : index,
                         result.syscalls(),
-                        List.copyOf(triaged.evaluatedChecks));
+                        List.copyOf(triaged.evaluatedChecks),
+                        /* isPlanUnknown= */ false);
         boolean knewRequests = plans.serial().filter(SerialSearch::knowsRequests).isPresent();
         journal.addUsedFiles(result.usedFiles());
         journal.append(line);
@@ -451,16 +442,13 @@ public final class Exploration {
 
     private void noteEpisodes(int index, Observation seen) {
         Measurements measured = seen.measurements();
-        if (measured == null) {
-            return;
-        }
         if (measured.profile() != null
                 && !measured.profile().takesFreshKeys()
                 && !space.fixed().contains(Space.Part.KEYS)) {
             listener.note(
                     "note: a new key does not behave like the first ones, so episodes share those");
         }
-        if (measured.episodes() != null && !measured.episodes().earlyEnd().isEmpty()) {
+        if (!measured.episodes().earlyEnd().isEmpty()) {
             listener.note(
                     "warning in try %s: %s. Its remaining episodes are planned again"
                             .formatted(index, measured.episodes().earlyEnd()));

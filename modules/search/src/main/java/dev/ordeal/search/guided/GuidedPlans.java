@@ -6,7 +6,6 @@ import dev.ordeal.checker.reach.Premise;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.search.PlanSource;
-import dev.ordeal.search.application.Measurements;
 import dev.ordeal.search.coverage.Candidate;
 import dev.ordeal.search.coverage.Corpus;
 import dev.ordeal.search.coverage.Feature;
@@ -44,7 +43,6 @@ final class GuidedPlans implements PlanSource {
 
     final Planner planner;
     private final RunRules rules;
-    private final List<String> ownChecks;
     private final BoundsTally bounds = new BoundsTally();
     private final Map<Feature, Integer> featureNumbers = new LinkedHashMap<>();
     private final List<Feature> features = new ArrayList<>();
@@ -55,7 +53,7 @@ final class GuidedPlans implements PlanSource {
     /// The texts of the faults of which a strike has counted, and the ids of the mistakes that have had an opportunity.
     private final Set<String> countedNames = new HashSet<>();
 
-    /// Whether some valid try is from a release that did not measure that.
+    /// Whether some valid try has not recorded that.
     private boolean hasUncountedTries;
 
     /// The kinds of operation in the first survey; null until they are needed.
@@ -75,7 +73,6 @@ final class GuidedPlans implements PlanSource {
     GuidedPlans(Space space, List<Surveys.Finished> kept) {
         planner = new Planner(space);
         rules = space.rules();
-        ownChecks = space.ownChecks();
         generationEnd =
                 planner.application == null
                         ? assignFirstTries(kept)
@@ -215,12 +212,11 @@ final class GuidedPlans implements PlanSource {
 
     CoverageDelta delta(Observation ofNextTry) {
         ApplicationPlanner application = planner.application;
-        Measurements measured = ofNextTry.measurements();
         return CoverageDelta.of(
-                measured == null
-                        ? ofNextTry
-                        : ofNextTry.measuring(
-                                measured.keeping(
+                ofNextTry.measuring(
+                        ofNextTry
+                                .measurements()
+                                .keeping(
                                         bounds::lacks,
                                         site ->
                                                 application != null
@@ -259,10 +255,9 @@ final class GuidedPlans implements PlanSource {
     void learn(Journal.Entry entry) {
         switch (entry) {
             case Journal.Line line -> {
-                if (line.evaluatedChecks() == null) {
-                    prepareForEarlierRelease(line);
-                } else {
-                    planner.experiments.countEvaluated(line.evaluatedChecks());
+                planner.experiments.countEvaluated(line.evaluatedChecks());
+                if (line.isPlanUnknown()) {
+                    insertUnknownTry(line);
                 }
                 if (line.unlearnedIndex() == null) {
                     learn(line.lesson());
@@ -276,13 +271,16 @@ final class GuidedPlans implements PlanSource {
                         .filter(Objects::nonNull)
                         .forEach(planner::learnFinding);
             }
-            case Journal.Anomalies seen when seen.ofTry() == Journal.Anomalies.EARLIER_RELEASE ->
-                    keepOfEarlierRelease(seen.lesson().anomalies());
-            case Journal.Anomalies seen ->
-                    application().orElseThrow().noteAnomalies(seen.ofTry(), seen.lesson());
+            case Journal.Anomalies(var ofTry, var lesson) -> {
+                if (ofTry == null) {
+                    keepWithoutExperiment(lesson.anomalies());
+                } else {
+                    application().orElseThrow().noteAnomalies(ofTry, lesson);
+                }
+            }
             case Journal.Confirmation confirmation -> {
                 if (confirmation.repeated().isEmpty()) {
-                    keepOfEarlierRelease(confirmation.lesson().anomalies());
+                    keepWithoutExperiment(confirmation.lesson().anomalies());
                 } else {
                     serial().orElseThrow()
                             .learnConfirmation(confirmation.repeated(), confirmation.lesson());
@@ -294,13 +292,9 @@ final class GuidedPlans implements PlanSource {
         }
     }
 
-    /// Earlier releases had the tries of an application in another order. Nothing tells which experiments such a try had, so they stay pending.
-    private void prepareForEarlierRelease(Journal.Line line) {
-        Observation seen = line.lesson().observation();
-        if (seen.result() == ExitCode.VALID && seen.serialLesson().pairs().isEmpty()) {
-            planner.experiments.countEvaluated(ownChecks);
-        }
-        keepOfEarlierRelease(seen.anomalies());
+    /// Makes room for a try whose plan is unknown. Nothing tells which experiments it had, so they stay pending.
+    private void insertUnknownTry(Journal.Line line) {
+        keepWithoutExperiment(line.lesson().observation().anomalies());
         if (planner.application != null && line.unlearnedIndex() == null) {
             planner.application.insertUnknownTry();
             unknownTries++;
@@ -308,7 +302,7 @@ final class GuidedPlans implements PlanSource {
         }
     }
 
-    private void keepOfEarlierRelease(List<Anomaly> anomalies) {
+    private void keepWithoutExperiment(List<Anomaly> anomalies) {
         for (Anomaly anomaly : anomalies) {
             planner.experiments.update(
                     Sighting.of("", "", anomaly)
@@ -340,7 +334,7 @@ final class GuidedPlans implements PlanSource {
 
     /// Remembers the faults that took effect and were observed in a try, and the mistakes that it could have shown.
     private void rememberWhatWasTested(Observation seen) {
-        List<String> counted = seen.measurements() == null ? null : seen.measurements().counted();
+        List<String> counted = seen.measurements().counted();
         if (counted == null) {
             hasUncountedTries |= seen.result() == ExitCode.VALID;
         } else if (seen.result() != ExitCode.UNDECIDED) {
@@ -355,9 +349,7 @@ final class GuidedPlans implements PlanSource {
         planner.sizes.findTrial(index).ifPresent(trial -> bounds.addTrial(trial, seen));
         boolean madeNodeCatchUp = planner.makesNodeCatchUp(index);
         Transfers transfers =
-                Optional.ofNullable(seen.measurements())
-                        .map(Measurements::transfers)
-                        .orElse(Transfers.NONE);
+                Objects.requireNonNullElse(seen.measurements().transfers(), Transfers.NONE);
         pending.add(() -> planner.catchUp.learn(index, madeNodeCatchUp, transfers));
         if (application != null) {
             pending.add(() -> application.learn(index, seen));

@@ -2,10 +2,7 @@ package dev.ordeal.search.guided;
 
 import static dev.ordeal.checker.io.Json.JSON;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,6 +12,7 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.search.application.Share;
 import dev.ordeal.search.experiment.EarlierSearches;
+import dev.ordeal.search.migration.JournalMigration;
 import dev.ordeal.search.serial.SerialLesson;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.campaign.Shard;
@@ -46,10 +44,10 @@ public final class Journal implements AutoCloseable {
     private static final String LOCK = "lock";
     private static final String SHARE = "share.json";
 
-    /// The version of the format, and the fingerprints of the programs. Version 1 did not have this file.
+    /// The version of the format, and the fingerprints of the programs.
     private static final String HEADER = "search.json";
 
-    /// Each line has had its version since version 5, because a resumed search appends to the lines of an earlier release.
+    /// Each line has it, because a resumed search may append to lines of another version.
     private static final int VERSION = 6;
 
     private static final String VERSION_FIELD = "formatVersion";
@@ -59,32 +57,28 @@ public final class Journal implements AutoCloseable {
 
     /// A try.
     ///
-    /// @param discoveries the bugs that this try was the first to show; version 1 had at most one, as `discovery`
+    /// @param discoveries the bugs that this try was the first to show
     /// @param unlearnedIndex the index of a try that the end of the search cut short or put out of order. It counts for the verdict, but a
     ///     resumed search runs it again. Null for all others
-    /// @param syscalls null before version 3
-    /// @param evaluatedChecks those that came to a verdict; null before version 4, and with the serial check before version 5
+    /// @param evaluatedChecks those that came to a verdict
+    /// @param isPlanUnknown whether the planner would draw another plan for its index, so that nothing tells which experiments it had
     record Line(
             CoverageDelta lesson,
-            @JsonAlias("discovery")
-                    @JsonFormat(with = JsonFormat.Feature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
-                    @JsonSetter(nulls = Nulls.AS_EMPTY)
-                    List<Discovery> discoveries,
+            List<Discovery> discoveries,
             @Nullable Integer unlearnedIndex,
-            SyscallCounter.@Nullable Counts syscalls,
-            @Nullable List<String> evaluatedChecks)
+            SyscallCounter.Counts syscalls,
+            List<String> evaluatedChecks,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isPlanUnknown)
             implements Entry {}
 
     /// What a serial try has shown that a resumed search runs again.
     ///
-    /// @param ofTry [#EARLIER_RELEASE] if its plan is unknown
-    record Anomalies(int ofTry, SerialLesson lesson) implements Entry {
-        static final int EARLIER_RELEASE = -1;
-    }
+    /// @param ofTry null if its plan is unknown
+    record Anomalies(@Nullable Integer ofTry, SerialLesson lesson) implements Entry {}
 
     /// A run that was to confirm anomalies of the serial check. Like a triage, it is no try.
     ///
-    /// @param repeated the ids of its experiments, by their keys; empty if an earlier release made the run
+    /// @param repeated the ids of its experiments, by their keys; empty if they are unknown
     /// @param hidden the findings that a less specific id of a known bug has matched, in words
     /// @param doubt null unless the run has also violated another check, and that did not repeat
     record Confirmation(
@@ -163,9 +157,7 @@ public final class Journal implements AutoCloseable {
     private EarlierSearches inherit(CorpusFile corpus) {
         Optional<ProgramFingerprints> unchanged = corpus.unchangedPrograms(spec);
         programs = unchanged.orElse(programs);
-        return unchanged.isPresent()
-                ? corpus.earlierSearches()
-                : corpus.earlierSearches().afterChange();
+        return unchanged.isPresent() ? corpus.searches() : corpus.searches().afterChange();
     }
 
     ProgramFingerprints programs() {
@@ -247,7 +239,17 @@ public final class Journal implements AutoCloseable {
 
     /// The experiments that were left to the search when it began.
     Share share() {
-        return StoredJson.find(directory.resolve(SHARE), Share.class).orElse(Share.ALL);
+        Path file = directory.resolve(SHARE);
+        ObjectNode share = StoredJson.find(file, ObjectNode.class).orElse(null);
+        if (share == null) {
+            return Share.ALL;
+        }
+        JournalMigration.migrateShare(share);
+        try {
+            return StoredJson.JSON.treeToValue(share, Share.class);
+        } catch (JsonProcessingException e) {
+            throw new RecordException(file + " cannot be read: search without --resume", e);
+        }
     }
 
     /// A copy of the corpus that the search started from, so that it draws the same plans when it is resumed.
@@ -265,13 +267,19 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    void replay(Consumer<Entry> reader) {
+    /// Gives the stored lines to a reader, in their order.
+    ///
+    /// @param results has the records of the findings
+    void replay(Space space, Path results, Consumer<Entry> reader) {
+        JournalMigration migration = new JournalMigration(spec, space.ownChecks(), results);
         try {
             cutTornLine();
             try (MappingIterator<ObjectNode> lines =
                     JSON.readerFor(ObjectNode.class).readValues(file().toFile())) {
                 while (lines.hasNextValue()) {
-                    reader.accept(entry(lines.nextValue()));
+                    ObjectNode line = lines.nextValue();
+                    migration.migrate(line);
+                    reader.accept(toEntry(line));
                 }
             }
         } catch (IOException e) {
@@ -279,39 +287,15 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    private Entry entry(ObjectNode line) throws JsonProcessingException {
-        if (line.remove(VERSION_FIELD) == null
-                && spec.finalChecks().serial() != null
-                && spec.upgradeFrom() == null) {
-            forgetExperiments(line);
-        }
+    private static Entry toEntry(ObjectNode line) throws JsonProcessingException {
+        line.remove(VERSION_FIELD);
         if (line.has("ofTry")) {
             return JSON.treeToValue(line, Anomalies.class);
         }
         if (line.has("repeated")) {
             return JSON.treeToValue(line, Confirmation.class);
         }
-        if (!line.has("evaluatedChecks")
-                && line.at("/lesson/observation/measurements") instanceof ObjectNode measured) {
-            // The surveys of earlier releases are made again, so their form does not matter.
-            measured.remove(List.of("profile", "calibration"));
-            measured.putArray("sites");
-            if (measured.path("serial") instanceof ObjectNode serial) {
-                serial.putObject("samples");
-            }
-        }
         return JSON.treeToValue(line, Line.class);
-    }
-
-    /// Up to version 4, a search with the serial check had two surveys, and so its tries had other experiments than today's.
-    private static void forgetExperiments(ObjectNode line) {
-        if (line.has("ofTry")) {
-            line.put("ofTry", Anomalies.EARLIER_RELEASE);
-        } else if (line.has("repeated")) {
-            line.putObject("repeated");
-        } else {
-            line.remove("evaluatedChecks");
-        }
     }
 
     /// A killed search may have left a part of one.

@@ -23,7 +23,6 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Combines the shards of a search into one coverage, one list of bugs and one page.
 public final class MergedSearch {
@@ -111,12 +110,12 @@ public final class MergedSearch {
                                 .map(SearchSummary::curve)
                                 .max(Comparator.comparingInt(List::getLast))
                                 .orElseThrow(),
-                        combined(SearchSummary::reach, MergedSearch::union).orElseThrow(),
+                        combined(SearchSummary::reach, MergedSearch::union),
                         List.copyOf(doubts.values()),
                         List.copyOf(discoveries.values()),
                         List.copyOf(known.values()),
-                        combined(SearchSummary::bounds, MergedSearch::union).orElse(null),
-                        combined(SearchSummary::syscalls, SyscallCounter.Counts::plus).orElse(null),
+                        combined(SearchSummary::bounds, MergedSearch::union),
+                        combined(SearchSummary::syscalls, SyscallCounter.Counts::plus),
                         summaries.stream().anyMatch(SearchSummary::interrupted));
         if (!missing.isEmpty()) {
             page.doubt("shard " + missing + " is missing");
@@ -125,9 +124,8 @@ public final class MergedSearch {
         return merged;
     }
 
-    private <T> Optional<T> combined(
-            Function<SearchSummary, @Nullable T> part, BinaryOperator<T> sum) {
-        return summaries.stream().flatMap(each -> Stream.ofNullable(part.apply(each))).reduce(sum);
+    private <T> T combined(Function<SearchSummary, T> part, BinaryOperator<T> sum) {
+        return summaries.stream().map(part).reduce(sum).orElseThrow();
     }
 
     private static Reach union(Reach one, Reach other) {
@@ -172,7 +170,8 @@ public final class MergedSearch {
                 Stream.of(one, other)
                         .flatMap(bounds -> Stream.ofNullable(bounds.serial()))
                         .reduce(SerialSummary::plus);
-        // One shard may compare an operation that the other cannot. Shards of 0.3.0 have no list.
+        // One shard may compare an operation that the other cannot. Only the accounts tell that, if
+        // they list the pairs.
         boolean hasLists =
                 Stream.of(one, other)
                         .allMatch(bounds ->

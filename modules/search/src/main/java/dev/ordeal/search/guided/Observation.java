@@ -24,8 +24,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// What a try has shown. A journal stores these components.
 ///
@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 /// @param outageNanos the time from a fault to the next change that was answered while it lasted: the median for faults of the leader, and
 ///     else the longest. 0: there is none
 /// @param behaviours its coverage features, with [their times][Features#of]
-/// @param measurements null in the journals of earlier releases
 record Observation(
         ExitCode result,
         String cause,
@@ -41,7 +40,7 @@ record Observation(
         long virtualNanos,
         long outageNanos,
         Map<Feature, Long> behaviours,
-        @Nullable Measurements measurements)
+        Measurements measurements)
         implements Serializable {
     private static final int LONGEST_CAUSE = 200;
 
@@ -173,13 +172,11 @@ record Observation(
     }
 
     Optional<SurveyFacts> surveyFacts() {
-        return Optional.ofNullable(measurements).map(Measurements::survey);
+        return Optional.ofNullable(measurements.survey());
     }
 
     SerialLesson serialLesson() {
-        return Optional.ofNullable(measurements)
-                .map(Measurements::serial)
-                .orElse(SerialLesson.NONE);
+        return Objects.requireNonNullElse(measurements.serial(), SerialLesson.NONE);
     }
 
     List<Anomaly> anomalies() {
@@ -188,7 +185,7 @@ record Observation(
 
     /// Its virtual time without idle seconds.
     long activeNanos() {
-        return measurements == null ? virtualNanos : measurements.activeNanos();
+        return measurements.activeNanos();
     }
 
     private static long outage(History history) {

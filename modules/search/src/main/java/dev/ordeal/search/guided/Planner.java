@@ -7,7 +7,6 @@ import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.Tolerance;
-import dev.ordeal.search.application.Measurements;
 import dev.ordeal.search.application.StartCost;
 import dev.ordeal.search.coverage.Candidate;
 import dev.ordeal.search.coverage.Corpus;
@@ -166,7 +165,7 @@ final class Planner {
     }
 
     private static Optional<StartCost> findStartCost(Observation seen) {
-        return Optional.ofNullable(seen.measurements()).map(Measurements::startCost);
+        return Optional.ofNullable(seen.measurements().startCost());
     }
 
     /// Takes a survey of this search, or one that it has taken over from an earlier search.

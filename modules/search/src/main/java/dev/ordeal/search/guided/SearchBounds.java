@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// @param leftOutEvents the kinds of event that came after too many others of their sort, and are in no cell
 /// @param secondsLeft about how long the pending races, retries and first pass would take; 0 if that is unknown
 /// @param serial null unless the serial check is on
-/// @param state empty for applications, and in the files of earlier releases
+/// @param state empty for applications
 /// @param busiestThread a sentence on the thread that makes its tries expensive; empty if there is none
-/// @param account empty in the files of earlier releases
 public record SearchBounds(
         long activeNanos,
         long longestFaultNanos,
@@ -40,12 +38,6 @@ public record SearchBounds(
         String busiestThread) {
     private static final int MAX_UNREACHED = 4;
     private static final int MAX_TIMERS = 8;
-
-    public SearchBounds {
-        account = Objects.requireNonNullElse(account, Account.EMPTY);
-        state = Objects.requireNonNullElse(state, StateSummary.NONE);
-        busiestThread = Objects.requireNonNullElse(busiestThread, "");
-    }
 
     /// One combination of service, kind of event and fault.
     ///

@@ -48,22 +48,16 @@ final class SearchCounts {
         tries++;
         if (seen.has(HarmlessCause.SERIAL_STEP)
                 && !seen.anomalies().isEmpty()
-                && line.evaluatedChecks() != null) {
+                && !line.isPlanUnknown()) {
             suspectTries.add(seen.anomalies().stream().map(Anomaly::site).toList());
         }
         results.merge(seen.result(), 1, Integer::sum);
         virtualNanos += seen.activeNanos();
-        syscalls =
-                syscalls.plus(
-                        Objects.requireNonNullElse(line.syscalls(), SyscallCounter.Counts.NONE));
+        syscalls = syscalls.plus(line.syscalls());
         if (!seen.behaviours().isEmpty()) {
             curve.put(tries, behavioursAfter(tries) + seen.behaviours().size());
         }
         discoveries.addAll(line.discoveries());
-        if (seen.rulesOutItsSize() && seen.virtualNanos() > 0) {
-            // Version 1 of the journal also left out a size with which the system had started.
-            seen = seen.doubted("an earlier release ignored this try");
-        }
         if (isDoubt(seen)) {
             doubts.merge(
                     seen.cause(),

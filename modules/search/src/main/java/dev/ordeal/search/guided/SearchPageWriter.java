@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -261,7 +260,7 @@ final class SearchPageWriter {
     /// The search of an application has a grid of its own. For a replicated system, it is nodes and kinds of faults.
     private List<SearchPage.Cell> grid(SearchSummary summary) {
         SearchBounds bounds = summary.bounds();
-        if (bounds != null && !bounds.grid().isEmpty()) {
+        if (!bounds.grid().isEmpty()) {
             return bounds.grid().stream()
                     .map(cell ->
                             new SearchPage.Cell(
@@ -335,10 +334,7 @@ final class SearchPageWriter {
     }
 
     private static List<String> bounds(SearchSummary summary) {
-        List<String> sentences = new ArrayList<>();
-        Optional.ofNullable(summary.bounds())
-                .map(SearchBounds::sentences)
-                .ifPresent(sentences::addAll);
+        List<String> sentences = new ArrayList<>(summary.bounds().sentences());
         sentences.add(
                 summary.reach().nodeCounts().stream()
                         .sorted()

@@ -1,8 +1,6 @@
 package dev.ordeal.search.guided;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.search.Tally;
 import dev.ordeal.search.Tally.Conclusion;
@@ -16,7 +14,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.jspecify.annotations.Nullable;
 
 /// The result of a search.
 ///
@@ -26,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param doubts why tries got no verdict
 /// @param discoveries the bugs that are new, the most serious first
 /// @param known the known bugs that showed, which do not make the search violated
-/// @param bounds null in the files of earlier releases
-/// @param syscalls of the programs in the tries that reached their end, without triage; null in the files of earlier releases
+/// @param syscalls of the programs in the tries that reached their end, without triage
 /// @param interrupted whether a signal ended it, and not its budget
 public record SearchSummary(
         Map<ExitCode, Integer> results,
@@ -36,9 +32,9 @@ public record SearchSummary(
         Reach reach,
         List<Doubt> doubts,
         List<Discovery> discoveries,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Discovery> known,
-        @Nullable SearchBounds bounds,
-        SyscallCounter.@Nullable Counts syscalls,
+        List<Discovery> known,
+        SearchBounds bounds,
+        SyscallCounter.Counts syscalls,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean interrupted) {
 
     public SearchSummary {
@@ -66,7 +62,7 @@ public record SearchSummary(
     }
 
     public Optional<String> syscallsInWords() {
-        return Optional.ofNullable(syscalls)
+        return Optional.of(syscalls)
                 .filter(calls -> calls.total() > 0)
                 .map(calls ->
                         String.format(
@@ -158,7 +154,7 @@ public record SearchSummary(
     }
 
     Account account() {
-        return bounds == null ? Account.EMPTY : bounds.account();
+        return bounds.account();
     }
 
     /// What it has tested and what is left, in a few lines for a terminal or a night.
@@ -168,8 +164,7 @@ public record SearchSummary(
 
     /// An anomaly that is still open, or a check that was never evaluated. Findings do not make up for either.
     public Optional<String> whyUnaccounted() {
-        return Optional.ofNullable(bounds)
-                .map(SearchBounds::serial)
+        return Optional.ofNullable(bounds.serial())
                 .map(SerialSummary::whyUndecided)
                 .filter(why -> !why.isEmpty())
                 .or(() ->

@@ -18,8 +18,6 @@ public record StateSummary(
         List<String> acceptedSizes,
         List<String> refusedSizes) {
 
-    static final StateSummary NONE = new StateSummary(0, 0, "", List.of(), List.of());
-
     /// Adds that of another shard.
     StateSummary plus(StateSummary other) {
         return new StateSummary(

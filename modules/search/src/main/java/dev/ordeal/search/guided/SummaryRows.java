@@ -31,12 +31,12 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
         List<String> lines = new ArrayList<>();
         SearchBounds bounds = summary.bounds();
         Account account = summary.account();
-        SerialSummary serial = bounds == null ? null : bounds.serial();
+        SerialSummary serial = bounds.serial();
         if (serial != null) {
             lines.add(serial.headline());
         }
         KINDS.forEach(kind -> row(account, kind).ifPresent(lines::add));
-        if (bounds != null && !bounds.grid().isEmpty()) {
+        if (!bounds.grid().isEmpty()) {
             if (!account.equals(Account.EMPTY)) {
                 lines.add(
                         "Crowds: "
@@ -54,22 +54,18 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
         }
         lines.add("Faults: " + (faults(true).isEmpty() ? "none" : String.join(", ", faults(true))));
         notTried().ifPresent(lines::add);
-        if (bounds != null) {
-            names("Faults that were off: ", bounds.faultsOff()).ifPresent(lines::add);
-            lines.addAll(bounds.state().lines());
-            if (!bounds.busiestThread().isEmpty()) {
-                lines.add(bounds.busiestThread());
-            }
-            timeLeft(bounds)
-                    .ifPresent(time ->
-                            lines.add(
-                                    "To finish the pending experiments: %s  --budget %s  more"
-                                            .formatted(
-                                                    account.unlisted().isEmpty()
-                                                            ? "about"
-                                                            : "at least",
-                                                    time)));
+        names("Faults that were off: ", bounds.faultsOff()).ifPresent(lines::add);
+        lines.addAll(bounds.state().lines());
+        if (!bounds.busiestThread().isEmpty()) {
+            lines.add(bounds.busiestThread());
         }
+        timeLeft(bounds)
+                .ifPresent(time ->
+                        lines.add(
+                                "To finish the pending experiments: %s  --budget %s  more"
+                                        .formatted(
+                                                account.unlisted().isEmpty() ? "about" : "at least",
+                                                time)));
         lines.addAll(
                 first(
                         "Unconfirmed: ",

@@ -22,10 +22,6 @@ record SurveyPlans(Space space, Swarm swarm) {
     /// The load before the first fault.
     private static final long HEALTHY_NANOS = 2 * SECOND;
 
-    /// Up to release 0.5.0, the faults of a survey had these fixed times.
-    static final List<Long> STRIKE_NANOS_OF_OLD_JOURNALS =
-            List.of(2 * SECOND, 16 * SECOND, 30 * SECOND);
-
     /// A system whose failover takes longer is taken to have none.
     private static final long MAX_FAULT_NANOS = 20 * SECOND;
 

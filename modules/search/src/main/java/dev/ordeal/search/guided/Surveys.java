@@ -143,7 +143,7 @@ final class Surveys {
         if (done.survey.topic == Topic.NODE_COUNT
                 && seen.surveyFacts().isEmpty()
                 && !seen.rulesOutItsSize()) {
-            return; // The journal is that of an earlier release, in which this try was no survey.
+            return; // It has surveyed nothing.
         }
         if (done.survey.topic == Topic.FAILOVER && seen.rulesOutItsSize()) {
             replaceFirstNodeCount(space.base().nodes());
@@ -182,10 +182,7 @@ final class Surveys {
                             seen.surveyFacts().map(SurveyFacts::electionNanos).orElse(0L));
         }
         seen.surveyFacts().ifPresent(slack::learnThreads);
-        List<Long> strikeNanos =
-                seen.surveyFacts()
-                        .map(SurveyFacts::strikeNanos)
-                        .orElse(SurveyPlans.STRIKE_NANOS_OF_OLD_JOURNALS);
+        List<Long> strikeNanos = seen.surveyFacts().map(SurveyFacts::strikeNanos).orElse(List.of());
         seen.behaviours()
                 .forEach((feature, nanos) -> {
                     if (feature.kind() != Feature.Kind.EVENT || nanos == Features.NO_TIME) {

@@ -1,7 +1,5 @@
 package dev.ordeal.search.serial;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.applicationchecks.serial.Anomaly;
 import dev.ordeal.applicationchecks.serial.PairResult;
 import dev.ordeal.applicationchecks.serial.Purpose;
@@ -17,7 +15,6 @@ import dev.ordeal.workloads.plan.Scenario;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -27,7 +24,7 @@ import java.util.stream.IntStream;
 /// @param problem why not all of its episodes ran, or why its references were not serial; otherwise empty
 /// @param samples of a survey, by the key of the first reference of each sequence
 /// @param successes of a survey, by the key of each warm-up that ended in a refusal, the number of requests before that
-/// @param otherJobs of a survey; missing in the journals of 0.3.0
+/// @param otherJobs of a survey
 /// @param metRateLimit whether a request was answered with HTTP 429
 public record SerialLesson(
         String problem,
@@ -47,15 +44,8 @@ public record SerialLesson(
                     Traces.OtherJobs.NONE,
                     false);
 
-    public SerialLesson {
-        otherJobs = Objects.requireNonNullElse(otherJobs, Traces.OtherJobs.NONE);
-    }
-
     /// What a request does when it runs alone.
-    record Sample(
-            SerialHistory.Effect effect,
-            StrikePoints trace,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> grownTables)
+    record Sample(SerialHistory.Effect effect, StrikePoints trace, List<String> grownTables)
             implements Serializable {}
 
     /// Reads the lesson of a finished try.

@@ -1,7 +1,5 @@
 package dev.ordeal.search.serial;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.search.experiment.Account;
@@ -15,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The serial part of an [Account], by the names of the pairs. `--json` prints these components, and the shards of 0.3.0 have no others.
+/// The serial part of an [Account], by the names of the pairs. `--json` prints these components.
 ///
 /// @param suspected the pairs with an anomaly that is neither confirmed nor explained
 /// @param notReached the pairs that the budget did not reach, or not at every call
@@ -24,7 +22,7 @@ import java.util.stream.Stream;
 public record SerialSummary(
         List<String> passed,
         List<String> violated,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> suspected,
+        List<String> suspected,
         List<Gap> notCompared,
         List<String> notReached,
         List<String> noise,

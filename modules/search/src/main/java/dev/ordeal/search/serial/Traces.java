@@ -1,7 +1,5 @@
 package dev.ordeal.search.serial;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.applicationchecks.serial.Purpose;
 import dev.ordeal.checker.events.EpisodeRecord;
 import dev.ordeal.search.serial.Footprint.Call;
@@ -32,8 +30,8 @@ record Traces(Map<String, StrikePoints> requests, OtherJobs otherJobs) {
     record OtherJobs(
             Footprint ofStart,
             List<Call> slow,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Step.Name> writeNames,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<RivalWorkers> rivals)
+            List<Step.Name> writeNames,
+            List<RivalWorkers> rivals)
             implements Serializable {
         static final OtherJobs NONE =
                 new OtherJobs(Footprint.NONE, List.of(), List.of(), List.of());

@@ -27,6 +27,7 @@ import dev.ordeal.search.serial.SerialLesson;
 import dev.ordeal.search.serial.SerialSearch;
 import dev.ordeal.search.trace.Role;
 import dev.ordeal.virtual.protocol.Access;
+import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.RunRules;
@@ -139,7 +140,7 @@ final class AccountingTest {
                             journal.share(),
                             List.of());
             plans = new GuidedPlans(space);
-            journal.replay(this::learn);
+            journal.replay(space, directory, this::learn);
         }
 
         private void learn(Journal.Entry entry) {
@@ -218,8 +219,9 @@ final class AccountingTest {
                     plans.delta(seen),
                     List.of(),
                     null,
-                    null,
-                    evaluatesCheck ? plan.checks() : List.of());
+                    SyscallCounter.Counts.NONE,
+                    evaluatesCheck ? plan.checks() : List.of(),
+                    /* isPlanUnknown= */ false);
         }
 
         /// Ends the search while a try is running.

@@ -13,6 +13,7 @@ import dev.ordeal.search.Tolerance;
 import dev.ordeal.search.application.Measurements;
 import dev.ordeal.search.coverage.Feature;
 import dev.ordeal.search.coverage.Features;
+import dev.ordeal.search.experiment.Account;
 import dev.ordeal.search.strategy.RestartBudget;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.campaign.Shard;
@@ -42,6 +43,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("landing")
 final class GuidedPlansTest {
+    private static final SearchBounds NO_BOUNDS =
+            new SearchBounds(
+                    0,
+                    0,
+                    0,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    0,
+                    0,
+                    null,
+                    Account.EMPTY,
+                    new StateSummary(0, 0, "", List.of(), List.of()),
+                    "");
+
     @TempDir private Path directory;
 
     private static GuidedPlans search(RunSpec calm, Set<Space.Part> fixed) {
@@ -62,7 +78,14 @@ final class GuidedPlansTest {
         seen.put(Feature.Kind.START_EVENT.of("rename wal"), Features.NO_TIME);
         search.learn(
                 search.delta(
-                        new Observation(ExitCode.VALID, "", "", 1, 1_000_000_000, seen, null)));
+                        new Observation(
+                                ExitCode.VALID,
+                                "",
+                                "",
+                                1,
+                                1_000_000_000,
+                                seen,
+                                TestMeasurements.NONE)));
     }
 
     @Test
@@ -122,7 +145,9 @@ final class GuidedPlansTest {
                         1L);
 
         CoverageDelta lesson =
-                CoverageDelta.of(new Observation(ExitCode.VALID, "", "", 1, 1, seen, null), known);
+                CoverageDelta.of(
+                        new Observation(ExitCode.VALID, "", "", 1, 1, seen, TestMeasurements.NONE),
+                        known);
 
         assertThat(lesson.observation().behaviours())
                 .containsOnlyKeys(Feature.Kind.EVENT.of("fsync wal"));
@@ -164,7 +189,10 @@ final class GuidedPlansTest {
         Map<Feature, Long> seen = new LinkedHashMap<>();
         seen.put(Feature.Kind.EVENT.of("send vote <8"), 5L);
         seen.put(Feature.Kind.EVENT.of(event), 5L);
-        search.learn(search.delta(new Observation(result, "", "", 1, 1_000_000_000, seen, null)));
+        search.learn(
+                search.delta(
+                        new Observation(
+                                result, "", "", 1, 1_000_000_000, seen, TestMeasurements.NONE)));
         return search;
     }
 
@@ -188,7 +216,8 @@ final class GuidedPlansTest {
 
     @Test
     void aKindOfOperationMayFailInATryOnlyIfItHasSucceededInTheSurvey() {
-        Observation valid = new Observation(ExitCode.VALID, "", "", 1, 1, Map.of(), null);
+        Observation valid =
+                new Observation(ExitCode.VALID, "", "", 1, 1, Map.of(), TestMeasurements.NONE);
         Observation withoutCas = valid.excused(HarmlessCause.KIND_NEVER_SUCCEEDED);
         Observation tooHarsh = valid.excused(HarmlessCause.TOO_HARSH);
 
@@ -243,7 +272,7 @@ final class GuidedPlansTest {
                 List.of(new SearchSummary.Doubt(causeOfOneMore, "", 1, "")),
                 List.of(),
                 List.of(),
-                null,
+                NO_BOUNDS,
                 SyscallCounter.Counts.NONE,
                 interrupted);
     }
@@ -264,7 +293,7 @@ final class GuidedPlansTest {
                         List.of(),
                         found,
                         List.of(),
-                        null,
+                        NO_BOUNDS,
                         SyscallCounter.Counts.NONE,
                         false);
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class HarmlessCauseTest {
     private static Observation withoutCause(ExitCode result) {
-        return new Observation(result, "", "", 0, 0, Map.of(), null);
+        return new Observation(result, "", "", 0, 0, Map.of(), TestMeasurements.NONE);
     }
 
     @Test

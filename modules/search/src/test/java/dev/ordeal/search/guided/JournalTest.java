@@ -91,18 +91,6 @@ final class JournalTest {
     }
 
     @Test
-    void aFindingOfVersion1IsIdentifiedByItsRecord() {
-        Path project = Path.of("../lab/src/test/resources/released/365a9e97/programs");
-        String system = project.resolve("store/ordeal.yaml").toString();
-        String run = "moved/runs/20261230-225943-my-store-register-partition";
-        Discovery finding = new Discovery(1, "", "", run, 0, false, null, null, false, "");
-
-        assertThat(finding.identified(project.resolve("night"), system).label())
-                .endsWith("my-store: linearizable register: stale read, needs a delay");
-        assertThat(finding.identified(directory, system)).isEqualTo(finding);
-    }
-
-    @Test
     void version1IsResumedAndItsDroppedTryCounts() throws IOException, InterruptedException {
         Files.writeString(
                 Files.createDirectory(directory.resolve("search")).resolve("tries.jsonl"),

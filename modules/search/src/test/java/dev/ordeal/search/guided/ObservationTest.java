@@ -12,7 +12,13 @@ class ObservationTest {
     void aRerunBehindAKnownBugKeepsItsOwnResultAndCause() {
         Observation rerun =
                 new Observation(
-                        ExitCode.FAILED, "no start", "n1 did not start", 0, 0, Map.of(), null);
+                        ExitCode.FAILED,
+                        "no start",
+                        "n1 did not start",
+                        0,
+                        0,
+                        Map.of(),
+                        TestMeasurements.NONE);
 
         Observation reported = rerun.behindKnownBug();
 

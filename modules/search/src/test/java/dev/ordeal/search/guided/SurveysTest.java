@@ -66,7 +66,14 @@ final class SurveysTest {
 
     private static TryResult failBy(Outcome.@Nullable Cause cause) {
         return new TryResult(
-                new Observation(ExitCode.FAILED, "failed", "it failed", 1, 0, Map.of(), null),
+                new Observation(
+                        ExitCode.FAILED,
+                        "failed",
+                        "it failed",
+                        1,
+                        0,
+                        Map.of(),
+                        TestMeasurements.NONE),
                 List.of(),
                 Map.of(),
                 Map.of(),
@@ -143,7 +150,13 @@ final class SurveysTest {
         Observation excused = failBy(null).rulingOutItsDataSize().observation();
         SearchCounts counts = new SearchCounts();
         counts.add(
-                new Journal.Line(search.delta(excused), List.of(), null, null, List.of()),
+                new Journal.Line(
+                        search.delta(excused),
+                        List.of(),
+                        null,
+                        SyscallCounter.Counts.NONE,
+                        List.of(),
+                        /* isPlanUnknown= */ false),
                 Path.of("plan.json"));
 
         assertThat(search.learnWithoutTriage(failBy(null))).isEqualTo(ExitCode.UNDECIDED);
@@ -174,7 +187,14 @@ final class SurveysTest {
         Observation violated =
                 new Observation(ExitCode.VIOLATED, "lost", "lost", 1, 0, Map.of(), measured);
 
-        search.learn(new Journal.Line(search.delta(violated), List.of(), 1, null, List.of()));
+        search.learn(
+                new Journal.Line(
+                        search.delta(violated),
+                        List.of(),
+                        1,
+                        SyscallCounter.Counts.NONE,
+                        List.of(),
+                        /* isPlanUnknown= */ false));
 
         assertThat(Reach.of(space(3), search).faults())
                 .containsEntry("power", true)

@@ -1,5 +1,6 @@
 package dev.ordeal.search.guided;
 
+import dev.ordeal.search.application.EpisodeResults;
 import dev.ordeal.search.application.Measurements;
 import dev.ordeal.search.application.StartCost;
 import dev.ordeal.search.application.SurveyFacts;
@@ -8,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The measurements of a replicated system's try, with only the part that a test is about.
 final class TestMeasurements {
+    static final Measurements NONE = create(null, null, null);
+
     private TestMeasurements() {}
 
     static Measurements withStartCost(@Nullable StartCost cost) {
@@ -26,7 +29,20 @@ final class TestMeasurements {
     private static Measurements create(
             @Nullable StartCost cost, @Nullable List<String> counted, @Nullable SurveyFacts facts) {
         return new Measurements(
-                1, 1, 1, List.of(), List.of(), List.of(), null, cost, null, null, null, counted,
-                List.of(), null, facts);
+                1,
+                1,
+                1,
+                List.of(),
+                List.of(),
+                List.of(),
+                null,
+                cost,
+                null,
+                EpisodeResults.NONE,
+                null,
+                counted,
+                List.of(),
+                null,
+                facts);
     }
 }
