@@ -110,7 +110,8 @@ final class ReleasedPlansIT {
     /// The strikes that took place, with the nodes and links that they hit.
     ///
     /// @param atAnyNode the ids of strikes that wait for an event of any node. Their order and their nodes depend on the build of Python
-    ///     that runs the program, so only the number of nodes is listed
+    ///     that runs the program, so only the number of nodes is listed. Equal ones are listed once, because a late event may
+    ///     come only after the load if the runner has changed
     private static List<String> strikes(Path run, Set<Integer> atAnyNode) throws IOException {
         List<String> strikes = new ArrayList<>();
         List<String> unordered = new ArrayList<>();
@@ -126,7 +127,7 @@ final class ReleasedPlansIT {
                 strikes.add(fault + event.path("nodes") + event.path("cut"));
             }
         }
-        strikes.addAll(unordered.stream().sorted().toList());
+        strikes.addAll(unordered.stream().distinct().sorted().toList());
         return strikes;
     }
 
