@@ -1,28 +1,26 @@
 package dev.ordeal.checker.formats;
 
-import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.dataformat.csv.CsvFactory;
-import com.fasterxml.jackson.dataformat.csv.CsvParser;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import dev.ordeal.checker.history.HistoryFormatException;
 import dev.ordeal.checker.history.JsonObjects;
 import dev.ordeal.checker.history.Vocabulary;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.Reader;
-import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.csv.CSVException;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
 
 /// Reads a table (CSV) as JSON objects: each row is one on its own line, whose fields have the names in the first row. Cells are numbers where
 /// they look like one, and JSON where they are a list, an object, `true`, `false` or `null`.
@@ -71,6 +69,13 @@ final class Table {
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,17})(\\.\\d+)?");
     private static final Pattern COMMA = Pattern.compile("-?\\d+,\\d+");
 
+    /// Blanks around a cell count only inside quotes. Empty lines are rows, so that the others keep their numbers.
+    private static final CSVFormat CSV =
+            CSVFormat.RFC4180.builder().setIgnoreSurroundingSpaces(true).get();
+
+    private static final String WRONG_QUOTES =
+            "has a quote that is not closed, or text after a closing quote: quote the whole cell, and double the quotes in it";
+
     private Table() {}
 
     /// The names of the columns, if a file begins with them; otherwise empty.
@@ -97,54 +102,39 @@ final class Table {
     /// @param names what [#names] returned
     static void write(BufferedReader in, String names, Writer out) throws IOException {
         char separator = names.replaceAll("[^,;\\t]", "").charAt(0);
+        CSVFormat format = CSV.builder().setDelimiter(separator).get();
         long headerLine = 1 + in.lines().takeWhile(line -> !line.equals(names)).count();
         out.write("\n".repeat((int) headerLine));
         long line = headerLine;
-        try (CsvParser header = parse(new StringReader(names), separator);
-                CsvParser rows = parse(in, separator)) {
-            List<String> columns = readRow(header).stream().map(String::strip).toList();
+        try (CSVParser header = CSVParser.parse(names, format);
+                CSVParser rows = format.parse(in)) {
+            List<String> columns = header.iterator().next().stream().map(String::strip).toList();
             line++;
-            for (List<String> row = readRow(rows); !row.isEmpty(); row = readRow(rows)) {
-                Map<String, String> fields = fields(columns, row);
+            for (CSVRecord row : rows) {
+                Map<String, String> fields = fields(columns, cells(row, separator));
                 if (!fields.isEmpty()) {
                     write(fields, out);
                 }
                 // A cell with several lines keeps the numbers of those that follow.
-                long nextLine = headerLine + rows.currentLocation().getLineNr();
-                do {
+                for (; line <= headerLine + rows.getCurrentLineNumber(); line++) {
                     out.write('\n');
-                } while (++line < nextLine);
+                }
             }
-        } catch (JacksonException e) {
-            throw new HistoryFormatException(
-                    line,
-                    "not CSV: %s; put the whole cell in quotes, and double the quotes in it"
-                            .formatted(e.getOriginalMessage()));
+        } catch (UncheckedIOException e) {
+            if (e.getCause() instanceof CSVException) {
+                throw new HistoryFormatException(line, WRONG_QUOTES);
+            }
+            throw e;
         }
     }
 
-    private static CsvParser parse(Reader text, char separator) throws IOException {
-        // Blanks around a cell count only inside quotes.
-        CsvParser csv = new CsvFactory().enable(CsvParser.Feature.TRIM_SPACES).createParser(text);
-        csv.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator));
-        return csv;
-    }
-
-    /// Returns the cells of the next row; none at the end.
-    private static List<String> readRow(CsvParser csv) throws IOException {
-        // Where semicolons separate the cells, commas stand in numbers.
-        boolean decimalCommas = csv.getSchema().getColumnSeparator() == ';';
-        List<String> cells = new ArrayList<>();
-        if (csv.nextToken() == JsonToken.START_ARRAY) {
-            while (csv.nextToken() == JsonToken.VALUE_STRING) {
-                String cell = csv.getText();
-                cells.add(
-                        decimalCommas && COMMA.matcher(cell).matches()
-                                ? cell.replace(',', '.')
-                                : cell);
-            }
-        }
-        return cells;
+    /// Where semicolons separate the cells, commas stand in numbers.
+    private static List<String> cells(CSVRecord row, char separator) {
+        return separator == ';'
+                ? row.stream()
+                        .map(cell -> COMMA.matcher(cell).matches() ? cell.replace(',', '.') : cell)
+                        .toList()
+                : row.toList();
     }
 
     /// The fields of a row; empty if it is none of an operation.
@@ -178,7 +168,9 @@ final class Table {
 
     private static void write(Map<String, String> fields, Writer out) throws IOException {
         try (JsonGenerator json = JsonObjects.FACTORY.createGenerator(out)) {
-            json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET).writeStartObject();
+            json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
+                    .disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM)
+                    .writeStartObject();
             for (Map.Entry<String, String> field : fields.entrySet()) {
                 String cell = field.getValue();
                 json.writeFieldName(field.getKey());

@@ -75,15 +75,28 @@ final class TableTest {
                 .containsExactly("1 put k v OK 4");
     }
 
+    /// A store that pads its values with such bytes must not seem to return what was written.
+    @Test
+    void controlCharactersAroundACellBelongToIt() throws IOException {
+        assertThat(read("client,op,key,value,start_ms,end_ms\n1,put,k, \033v\001 ,1,5\n"))
+                .containsExactly("1 put k \033v\001 OK 4");
+    }
+
+    @Test
+    void tabsSeparateEmptyCells() throws IOException {
+        assertThat(read("client\top\tnote\tkey\tvalue\tstart_ms\tend_ms\n1\tput\t\tk\tv\t1\t5"))
+                .containsExactly("1 put k v OK 4");
+    }
+
     @Test
     void wrongQuotesAreRefusedWithTheirLine() {
         String table = "Run 7\nop,start,end,value\nput,1,2,\"a\nb\"\n\n";
         assertThatThrownBy(() -> read(table + "put,3,4,\"c\nput,5,6,d\n"))
-                .hasMessageStartingWith("line 6: not CSV: Missing closing quote");
+                .hasMessageStartingWith("line 6: has a quote that is not closed");
         assertThatThrownBy(() -> read(table + "put,3,4,\"c\"d\n"))
-                .hasMessageStartingWith("line 6: not CSV: ");
+                .hasMessageStartingWith("line 6: has a quote ");
         assertThatThrownBy(() -> read("op,start,end,value\nput,3,4,\"c\n"))
-                .hasMessageStartingWith("line 2: not CSV: ");
+                .hasMessageStartingWith("line 2: has a quote ");
     }
 
     /// The format is recognized by the beginning of the file, which ends in a cell here.
