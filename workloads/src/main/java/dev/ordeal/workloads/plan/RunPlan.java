@@ -19,7 +19,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The planned operations and faults of a run, drawn from its seed. The same specification gives the same plan on every machine.
@@ -46,16 +45,8 @@ public record RunPlan(
     private static final int RETRIES = 6;
     private static final int UPGRADE = 7;
 
-    /// An upper bound for the number of values that a plan uses.
-    private static final int VALUES = 100_000_000;
-
     /// The number of demanded changes whose keys are read back. Most runs need fewer before and after the load.
     private static final int CHANGES_READ_BACK = 10;
-
-    private static final int MAX_EXTENSION_OPERATIONS = 100_000;
-
-    /// A cut extension lasts at least this long. A run has values for about twenty of them, and may need four minutes.
-    private static final int MIN_EXTENSION_SECONDS = 12;
 
     public RunPlan {
         arrivals = ArrivalList.copyOf(arrivals);
@@ -98,11 +89,13 @@ public record RunPlan(
     /// @param pace the duration of strikes and the gaps between them
     /// @param load the kinds of its values and keys
     public static RunPlan of(RunSpec spec, OperationMix mix, FaultPace pace, LoadVariant load) {
-        List<String> keys = keys(spec, load);
+        List<String> keys = LoadPlan.keys(spec, load);
         AtomicInteger lastValue = new AtomicInteger();
-        Supplier<String> fresh = fresh(lastValue, load.values(), spec.workload().longestText());
+        Supplier<String> fresh =
+                LoadPlan.fresh(lastValue, load.values(), spec.workload().longestText());
         List<Arrival> once =
-                arrivals(spec, keys, mix, fresh, random(spec, ARRIVALS), random(spec, OPERATIONS));
+                LoadPlan.draw(
+                        spec, keys, mix, fresh, random(spec, ARRIVALS), random(spec, OPERATIONS));
         List<Arrival> arrivals = retried(spec, load, once);
         List<Operation> demands =
                 new GeneratedDemands.Generator(keys, load.values(), lastValue.get() + 1)
@@ -120,9 +113,9 @@ public record RunPlan(
 
     /// Draws a plan without strikes, whose load rests between these periods.
     public static RunPlan of(RunSpec spec, List<Period> periods) {
-        List<String> keys = keys(spec, LoadVariant.PLAIN);
+        List<String> keys = LoadPlan.keys(spec, LoadVariant.PLAIN);
         AtomicInteger lastValue = new AtomicInteger();
-        Supplier<String> fresh = fresh(lastValue, Texts.PLAIN, 0);
+        Supplier<String> fresh = LoadPlan.fresh(lastValue, Texts.PLAIN, 0);
         RandomGenerator times = random(spec, ARRIVALS);
         RandomGenerator operations = random(spec, OPERATIONS);
         List<Arrival> arrivals = new ArrayList<>();
@@ -134,7 +127,7 @@ public record RunPlan(
                             .withClientPace(period.rate, spec.timeout());
             List<String> ownKeys = keys.subList(period.firstKey, period.firstKey + period.keys);
             for (Arrival arrival :
-                    arrivals(ofPeriod, ownKeys, period.mix, fresh, times, operations)) {
+                    LoadPlan.draw(ofPeriod, ownKeys, period.mix, fresh, times, operations)) {
                 if (arrival.atNanos() < lengthNanos) {
                     arrivals.add(arrival.at(period.fromNanos + arrival.atNanos()));
                 }
@@ -218,54 +211,10 @@ public record RunPlan(
                 .toList();
     }
 
-    /// Draws the operations of a warm-up. Their values differ from those of the load and of its extensions.
-    public static List<Arrival> warmUp(RunSpec spec, Duration time) {
-        SplittableRandom random = new SplittableRandom(spec.seed() * 31);
-        Supplier<String> fresh = fresh(new AtomicInteger(VALUES / 100 * 99), Texts.PLAIN, 0);
-        return arrivals(
-                spec.withTime(time),
-                keys(spec, LoadVariant.PLAIN),
-                OperationMix.NONE,
-                fresh,
-                random.split(),
-                random.split());
-    }
-
-    /// Draws an extension of the load, for a run that must last longer than planned. It lasts for the [#extensionTime], and its
-    /// values differ from all earlier ones.
-    ///
-    /// @param part 1 for the first extension, 2 for the second
-    public static List<Arrival> moreArrivals(RunSpec spec, int part) {
-        SplittableRandom random = new SplittableRandom(spec.seed() * 31 - part);
-        Supplier<String> fresh = fresh(new AtomicInteger(part * VALUES), Texts.PLAIN, 0);
-        List<String> keys = keys(spec, LoadVariant.PLAIN);
-        RunSpec ofPart = spec.withTime(extensionTime(spec));
-        return arrivals(ofPart, keys, OperationMix.NONE, fresh, random.split(), random.split());
-    }
-
-    /// How long one extension of the load lasts: the planned time, unless that has so many operations that drawing them would hold up
-    /// the run.
-    public static Duration extensionTime(RunSpec spec) {
-        long seconds =
-                Math.max(MIN_EXTENSION_SECONDS, (long) (MAX_EXTENSION_OPERATIONS / spec.rate()));
-        return seconds < spec.time().toSeconds() ? Duration.ofSeconds(seconds) : spec.time();
-    }
-
     /// The same plan with more load after the specified time, and with more strikes.
     RunPlan extended(RunSpec spec, Duration more, List<Strike> moreStrikes) {
         long fromNanos = spec.time().toNanos();
-        SplittableRandom random = new SplittableRandom(spec.seed() * 31 + fromNanos);
-        // No other part of a plan uses the last tenth of the values.
-        Supplier<String> fresh =
-                fresh(new AtomicInteger(VALUES / 10 * 9 + arrivals.size()), Texts.PLAIN, 0);
-        List<Arrival> added =
-                arrivals(
-                        spec.withTime(more),
-                        keys(spec, LoadVariant.PLAIN),
-                        OperationMix.NONE,
-                        fresh,
-                        random.split(),
-                        random.split());
+        List<Arrival> added = LoadPlan.drawContinuation(spec, more, arrivals.size());
         List<Arrival> all =
                 ArrivalList.of(
                         Stream.concat(
@@ -294,85 +243,14 @@ public record RunPlan(
                 arrivals.stream()
                         .flatMap(arrival -> spec.workload().keys(arrival.operation()).stream())
                         .collect(Collectors.toSet());
-        List<String> allKeys = keys(spec, LoadVariant.PLAIN);
-        List<String> keys = allKeys.stream().filter(usedKeys::contains).toList();
-        // A random range of values, because the plan may have got an added load before.
-        Supplier<String> fresh =
-                fresh(
-                        new AtomicInteger(random.nextInt(VALUES / 10, VALUES / 10 * 9)),
-                        Texts.PLAIN,
-                        0);
         Stream<Arrival> added =
-                arrivals(
-                                spec,
-                                keys.isEmpty() || random.nextInt(4) == 0 ? allKeys : keys,
-                                OperationMix.NONE,
-                                fresh,
-                                random.split(),
-                                random.split())
-                        .stream()
+                LoadPlan.drawAddition(spec, usedKeys, random).stream()
                         .filter(arrival -> random.nextDouble() < share);
         List<Arrival> merged =
                 Stream.concat(arrivals.stream(), added)
                         .sorted(Comparator.comparingLong(Arrival::atNanos))
                         .toList();
         return new RunPlan(merged, strikes, demands, finalReads(spec, demands, merged), episodes);
-    }
-
-    /// A value that no planned operation writes, for the changes with which a run prepares its keys.
-    @Internal
-    public static String valueBeforeLoad(int number) {
-        return Texts.PLAIN.value(VALUES / 100 * 97 + number, 0);
-    }
-
-    /// A value that no planned operation writes, for probes.
-    @Internal
-    public static String valueOfProbe(int number) {
-        return Texts.PLAIN.value(VALUES / 100 * 96 + number, 0);
-    }
-
-    /// A value that no planned operation writes, for the writes with which a run waits for followers.
-    @Internal
-    public static String valueAfterHealing(int number) {
-        return Texts.PLAIN.value(VALUES / 100 * 98 + number, 0);
-    }
-
-    private static List<String> keys(RunSpec spec, LoadVariant load) {
-        return IntStream.rangeClosed(1, spec.keys())
-                .mapToObj(number -> load.keys().key(spec.workload().key(number), number))
-                .toList();
-    }
-
-    /// Draws the load. The gaps between arrivals are exponential, as with many independent clients, so there are bursts and
-    /// pauses.
-    private static List<Arrival> arrivals(
-            RunSpec spec,
-            List<String> keys,
-            OperationMix mix,
-            Supplier<String> fresh,
-            RandomGenerator times,
-            RandomGenerator operations) {
-        Set<String> lacking = spec.lacking();
-        int clientNodes = spec.services().clientNodes().size();
-        ArrivalList.Builder arrivals = new ArrivalList.Builder();
-        double at = 0;
-        while (true) {
-            at += -StrictMath.log(1 - times.nextDouble()) / spec.rate() * 1e9;
-            if (at >= spec.time().toNanos()) {
-                return arrivals.build();
-            }
-            String key = keys.get(operations.nextInt(keys.size()));
-            int slot = operations.nextInt(spec.clients());
-            Workload workload = spec.workload();
-            Operation next = workload.next(key, fresh.get(), mix, operations);
-            if (lacking.contains(next.f())) {
-                next = workload.change(key, fresh.get());
-            }
-            if (spec.onlyReads(slot, clientNodes)) {
-                next = workload.read(workload.keys(next).getFirst()).orElse(next);
-            }
-            arrivals.add(new Arrival((long) at, slot, next));
-        }
     }
 
     /// The same plan with a final read of every key that it uses, after those that shrinking has left.
@@ -442,16 +320,9 @@ public record RunPlan(
         return new SplittableRandom(spec.seed() * 31 + concern);
     }
 
-    private static Supplier<String> fresh(AtomicInteger last, Texts kind, int longest) {
-        return () -> kind.value(last.incrementAndGet(), longest);
-    }
-
     /// Whether one of its strikes aims at a role.
     @Internal
     public boolean hasRoles() {
-        return Stream.concat(
-                        strikes.stream(),
-                        episodes.stream().flatMap(episode -> episode.strike().stream()))
-                .anyMatch(strike -> strike.primary() != null);
+        return allStrikes().stream().anyMatch(strike -> strike.primary() != null);
     }
 }

@@ -6,7 +6,7 @@ import dev.ordeal.checker.history.Result;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
-import dev.ordeal.workloads.plan.RunPlan;
+import dev.ordeal.workloads.plan.LoadPlan;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.control.Polling;
 import dev.ordeal.workloads.workload.Counter;
@@ -80,7 +80,7 @@ final class KeyReset {
                                                 () ->
                                                         workload.change(
                                                                 key,
-                                                                RunPlan.valueBeforeLoad(++writes)),
+                                                                LoadPlan.valueBeforeLoad(++writes)),
                                                 writes)
                                         .thenApply(call -> {
                                             call.ifPresent(write ->

@@ -6,8 +6,8 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.workloads.plan.LoadPlan;
 import dev.ordeal.workloads.plan.OldDataRisk;
-import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.clients.Clients;
@@ -321,7 +321,7 @@ public final class OldData {
 
     private CompletableFuture<Boolean> acquire(String lock, int client) {
         return calls.sendUntilAnswered(
-                        () -> workload.change(lock, RunPlan.valueBeforeLoad(++acquires)), client)
+                        () -> workload.change(lock, LoadPlan.valueBeforeLoad(++acquires)), client)
                 .thenApply(call -> call.flatMap(SetupCalls.Call::seen).isPresent());
     }
 

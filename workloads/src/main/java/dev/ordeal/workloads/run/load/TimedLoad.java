@@ -3,7 +3,7 @@ package dev.ordeal.workloads.run.load;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Strike;
-import dev.ordeal.workloads.plan.RunPlan;
+import dev.ordeal.workloads.plan.LoadPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.plan.Thinning;
@@ -72,7 +72,7 @@ final class TimedLoad implements Load {
     private void extend(int number) {
         traffic.sendExtension(number);
         Polling polling = new Polling(cluster.scheduler());
-        long lengthNanos = RunPlan.extensionTime(spec).toNanos();
+        long lengthNanos = LoadPlan.extensionTime(spec).toNanos();
         var unused =
                 polling.until(polling.patience(lengthNanos), () -> !decideToContinue())
                         .thenAccept(caughtUp -> {

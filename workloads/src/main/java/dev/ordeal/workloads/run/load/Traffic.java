@@ -2,7 +2,7 @@ package dev.ordeal.workloads.run.load;
 
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.workloads.plan.Arrival;
-import dev.ordeal.workloads.plan.RunPlan;
+import dev.ordeal.workloads.plan.LoadPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.plan.SpareClients;
@@ -70,7 +70,7 @@ public final class Traffic {
                                 polling.patience(RateControl.MAX_WARM_UP.toNanos()),
                                 () -> control.sustainsPlannedRate() || stop.loadOver().isDone())
                         .thenRun(control::endWarmUp);
-        sendUnplanned(RunPlan.warmUp(regularSpec, RateControl.MAX_WARM_UP), arrivalsUntil(warm));
+        sendUnplanned(LoadPlan.warmUp(regularSpec, RateControl.MAX_WARM_UP), arrivalsUntil(warm));
         long timeoutNanos = scenario.spec().operationTimeout().toNanos();
         return warm.thenCompose(
                         chosen -> polling.until(polling.patience(timeoutNanos), clients::idle))
@@ -96,7 +96,7 @@ public final class Traffic {
     ///
     /// @param number of this extension of the load, from 1
     void sendExtension(int number) {
-        sendUnplanned(RunPlan.moreArrivals(regularSpec, number), arrivalsOfLoad());
+        sendUnplanned(LoadPlan.moreArrivals(regularSpec, number), arrivalsOfLoad());
     }
 
     /// Has the counts of the load. Call it after [#sendPlanned].

@@ -6,7 +6,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
-import dev.ordeal.workloads.plan.RunPlan;
+import dev.ordeal.workloads.plan.LoadPlan;
 import dev.ordeal.workloads.run.clients.Clients;
 import dev.ordeal.workloads.run.control.Polling;
 import dev.ordeal.workloads.run.keys.RunKeys;
@@ -41,7 +41,7 @@ final class ProbeCalls {
 
     /// Returns a value that no other operation of the run has.
     String takeValue() {
-        return RunPlan.valueOfProbe(usedValues++);
+        return LoadPlan.valueOfProbe(usedValues++);
     }
 
     /// Makes a change of this key with a new value. A workload may choose another key for it.

@@ -6,7 +6,7 @@ import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.system.OwnLoad;
-import dev.ordeal.workloads.plan.RunPlan;
+import dev.ordeal.workloads.plan.LoadPlan;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.clients.Clients;
 import dev.ordeal.workloads.run.control.Polling;
@@ -77,7 +77,7 @@ public final class CatchUp {
 
     /// Stays with a client as long as its node accepts writes.
     private void write() {
-        Operation change = workload.change(key, RunPlan.valueAfterHealing(writes++));
+        Operation change = workload.change(key, LoadPlan.valueAfterHealing(writes++));
         clients.free(client, change)
                 .ifPresentOrElse(
                         slot ->
