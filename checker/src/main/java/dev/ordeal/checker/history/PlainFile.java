@@ -7,6 +7,7 @@ import dev.ordeal.checker.io.TextFiles;
 import io.airlift.compress.MalformedInputException;
 import io.airlift.compress.zstd.ZstdInputStream;
 import java.io.BufferedReader;
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -150,7 +151,9 @@ record PlainFile(Path path, boolean copied) implements AutoCloseable {
                 ? new PlainFile(path, false)
                 : copy(out -> {
                     try (BufferedReader in = Histories.reader(path);
-                            Writer objects = new OutputStreamWriter(out, StandardCharsets.UTF_8)) {
+                            Writer objects =
+                                    new BufferedWriter(
+                                            new OutputStreamWriter(out, StandardCharsets.UTF_8))) {
                         Formats.FOREIGN.writeRows(in, header, objects);
                     }
                 });
