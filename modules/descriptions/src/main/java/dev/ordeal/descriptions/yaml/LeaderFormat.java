@@ -41,8 +41,6 @@ record LeaderFormat(String result, String term, String id) {
     private static final Pattern EMPTY =
             Pattern.compile("[\\p{Punct}\\s]*(nil|undefined)?\\p{Punct}*");
 
-    private static final Pattern ADDRESS = Pattern.compile("[\\w.-]+:\\d+|\\[[0-9a-f:]+]:\\d+");
-
     // Field names are compared without case, dashes and underscores.
     private static final String IS_LEADER = "isleader";
     private static final List<String> LEADER_FIELDS =
