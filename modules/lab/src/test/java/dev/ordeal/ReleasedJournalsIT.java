@@ -21,7 +21,7 @@ final class ReleasedJournalsIT extends StoredProjectTests {
     @ParameterizedTest
     @CsvSource({
         "sharded, VALID: 4 of 4 seeds, 0",
-        "sharded-search, 'VIOLATED: try 3: stale read of k1', 1"
+        "sharded-search, 'VIOLATED: 2 causes; try 3: stale read of k1', 1"
     })
     void theShardsAreMerged(String directory, String verdict, int exitCode) throws Exception {
         assertThat(ordeal("merge " + directory))
