@@ -44,7 +44,7 @@ faults: {flush: {do: [flush]}}
 services:
   api: {start: [api], count: 2}
   db: {start: [postgres], ports: [5432]}
-http: {to: "api:8000", basic_auth: {user: admin}, cookies: true}
+http: {to: "api:8000", basic_auth: {user: admin}, cookies: true, tls: {name: api, ports: [client]}}
 database: {service: db, port: 5432}
 operations:
   order: {http: "POST /orders/{value}", weight: 2, twice: always, keep: {id: {json: /id}}}

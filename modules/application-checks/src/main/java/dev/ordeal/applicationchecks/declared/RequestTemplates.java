@@ -30,7 +30,7 @@ public record RequestTemplates(
 
     /// One operation, which has either steps or statements.
     ///
-    /// @param server the name and the port of its service
+    /// @param server the name and the port of its service, after `https://` if it speaks TLS
     @Internal
     public record Template(String server, List<Step> steps, List<String> statements) {}
 

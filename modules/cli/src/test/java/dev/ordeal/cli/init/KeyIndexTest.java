@@ -47,7 +47,7 @@ final class KeyIndexTest {
                     entry("docker", "nodes.md#services"),
                     entry("failover", "valid.md#systems-without-a-failover"),
                     entry("faults", "your-faults.md your-faults.md#steps"),
-                    entry("http", "http-apis.md#common-settings"),
+                    entry("http", "http-apis.md#common-settings http-apis.md#https"),
                     entry("invariants", "log-patterns.md"),
                     entry("bootstrap", "nodes.md#bootstrap-and-join"),
                     entry("join", "nodes.md#bootstrap-and-join"),

@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.site.SearchPage;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +63,46 @@ final class HttpApiIT {
                 .contains("\"retryAfter\":61");
         assertThat(service.ordeal(0, "replay DIR/results/latest/plan.json --results DIR/again"))
                 .contains("the replay is the same");
+    }
+
+    @Test
+    void aRunOverHttpsIsValidAndRepeats() throws Exception {
+        DescribedService service = service("none, server.pem", PAGES, "");
+        writeSelfSignedCertificate();
+        Path file = directory.resolve("ordeal.yaml");
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace("http://", "https://")
+                        .replace("\"app:8000\"", "\"https://app:8000\", tls: {ca: ca.pem}"));
+
+        assertThat(service.ordeal(0, RUN))
+                .containsPattern("upload +without any fault +\\d+ × 200\n");
+        assertThat(service.ordeal(0, "replay DIR/results/latest/plan.json --results DIR/again"))
+                .contains("the replay is the same");
+    }
+
+    /// It is valid only around the simulation's date, which is not the real one.
+    private void writeSelfSignedCertificate() throws Exception {
+        Path file = directory.resolve("keys.p12");
+        String options =
+                "-genkeypair -alias app -keyalg EC -dname CN=app -ext san=dns:app -startdate 2027/01/13 -validity 5 -storepass secret -keystore";
+        List<String> keytool = new ArrayList<>(List.of(options.split(" ")));
+        keytool.addFirst(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+        keytool.add(file.toString());
+        assertThat(new ProcessBuilder(keytool).start().waitFor()).isZero();
+        char[] password = "secret".toCharArray();
+        KeyStore keys = KeyStore.getInstance(file.toFile(), password);
+        String certificate = toPem("CERTIFICATE", keys.getCertificate("app").getEncoded());
+        Files.writeString(directory.resolve("ca.pem"), certificate);
+        Files.writeString(
+                directory.resolve("server.pem"),
+                certificate + toPem("PRIVATE KEY", keys.getKey("app", password).getEncoded()));
+    }
+
+    private static String toPem(String label, byte[] bytes) {
+        return "-----BEGIN %s-----\n%s\n-----END %1$s-----\n"
+                .formatted(label, Base64.getMimeEncoder().encodeToString(bytes));
     }
 
     @Test

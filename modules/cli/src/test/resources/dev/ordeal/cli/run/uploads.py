@@ -55,4 +55,11 @@ class Handler(BaseHTTPRequestHandler):
 
 
 HTTPServer.request_queue_size = 64
-HTTPServer(("", 8000), Handler).serve_forever()
+server = HTTPServer(("", 8000), Handler)
+if len(sys.argv) > 2:
+    import ssl
+
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(sys.argv[2])
+    server.socket = context.wrap_socket(server.socket, server_side=True)
+server.serve_forever()

@@ -1,9 +1,9 @@
 package dev.ordeal.descriptions.fetch;
 
 import dev.ordeal.checker.linear.Plural;
-import dev.ordeal.systems.http.Http;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.ProxySelector;
 import java.net.URI;
@@ -19,6 +19,9 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
@@ -117,10 +120,21 @@ record PinnedFiles(URI central, Path repository, ProxySelector proxies, List<Pin
                         .proxy(proxies)
                         .build();
         try {
-            var request = HttpRequest.newBuilder(address);
-            return Http.send(http, request, BodyHandlers.ofFile(file), LONGEST).statusCode();
-        } catch (IOException e) {
-            throw new IOException("%s: %s".formatted(address, e), e);
+            // The time-out of a request would end with the headers, and a server may stall later.
+            return http.sendAsync(
+                            HttpRequest.newBuilder(address).build(), BodyHandlers.ofFile(file))
+                    .get(LONGEST.toNanos(), TimeUnit.NANOSECONDS)
+                    .statusCode();
+        } catch (ExecutionException e) {
+            throw new IOException("%s: %s".formatted(address, e.getCause()), e);
+        } catch (TimeoutException e) {
+            throw new IOException(
+                    "%s did not end its response within %s s"
+                            .formatted(address, LONGEST.toSeconds()),
+                    e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException(address + ": interrupted");
         } finally {
             http.shutdownNow();
         }

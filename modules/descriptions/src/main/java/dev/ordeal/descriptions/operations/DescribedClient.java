@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.client.ReportingClient;
 import dev.ordeal.nemesis.client.ResponseLog;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.systems.http.Endpoint;
 import dev.ordeal.systems.http.HttpSession;
 import java.io.IOException;
 import java.sql.Connection;
@@ -46,7 +47,7 @@ public final class DescribedClient implements ReportingClient {
     public DescribedClient(
             Map<String, DescribedOperation> operations,
             @Nullable Database database,
-            Address server) {
+            Endpoint server) {
         this(operations, database, server, OwnServices.NONE, null, 0);
     }
 
@@ -56,13 +57,13 @@ public final class DescribedClient implements ReportingClient {
     public DescribedClient(
             Map<String, DescribedOperation> operations,
             @Nullable Database database,
-            Address server,
+            Endpoint server,
             OwnServices services,
             @Nullable Sessions sessions,
             long process) {
         this.operations = operations;
         this.database = database;
-        this.server = server;
+        this.server = server.address();
         this.http = new HttpSession(server);
         this.session =
                 sessions == null ? null : new SessionClient(sessions, process, http, services);

@@ -19,7 +19,8 @@ record Hop(HttpSession.Request request, OwnServices.Server server) {
         return new Hop(other, server);
     }
 
-    /// The same request for a URL that a server has sent. It stays plain HTTP, because clients are behind the place where TLS ends.
+    /// The same request for a URL that a server has sent. The description says which ports speak TLS, and not the scheme,
+    /// because an application behind the place where TLS ends writes `https` too.
     ///
     /// @throws ConnectException if the URL leads to none of the system's services
     Hop to(String url, OwnServices services) throws ConnectException {
@@ -32,7 +33,7 @@ record Hop(HttpSession.Request request, OwnServices.Server server) {
         if (next.authority().isEmpty() || next.authority().equalsIgnoreCase(host)) {
             return with(moved);
         }
-        OwnServices.Server other = find(next.authority(), host, services);
+        OwnServices.Server other = find(next, host, services);
         return new Hop(
                 other.isSameService() && server.isSameService()
                         ? moved
@@ -76,13 +77,16 @@ record Hop(HttpSession.Request request, OwnServices.Server server) {
     }
 
     /// A proxy may add its port to the `Host` that it got, or drop it.
-    private OwnServices.Server find(String authority, String host, OwnServices services)
+    private OwnServices.Server find(Urls.Resolved url, String host, OwnServices services)
             throws ConnectException {
+        String authority = url.authority();
+        boolean isSecure = server.endpoint().tls() != null && !url.scheme().equals("http");
+        int usualPort = isSecure ? 443 : 80;
         Matcher parts = AUTHORITY.matcher(authority.toLowerCase(Locale.ROOT));
         Optional<OwnServices.Server> found = Optional.empty();
         if (parts.matches()) {
             boolean isSameHost = parts.group(1).equalsIgnoreCase(host.replaceFirst(":\\d+$", ""));
-            int port = parts.group(2) == null ? 80 : Integer.parseInt(parts.group(2));
+            int port = parts.group(2) == null ? usualPort : Integer.parseInt(parts.group(2));
             if (isSameHost && (port == 80 || port == 443)) {
                 return server;
             }

@@ -1,6 +1,7 @@
 package dev.ordeal.descriptions.operations;
 
 import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.systems.http.Endpoint;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -12,7 +13,11 @@ public interface OwnServices {
     /// A port of a node.
     ///
     /// @param isSameService whether it belongs to the service of the client's own node, and so gets the client's cookies
-    record Server(Address address, boolean isSameService) {}
+    record Server(Endpoint endpoint, boolean isSameService) {
+        Address address() {
+            return endpoint.address();
+        }
+    }
 
     /// Empty if the system has no such server.
     ///

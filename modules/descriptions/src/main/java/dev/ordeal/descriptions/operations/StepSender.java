@@ -4,7 +4,7 @@ import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.ResponseLog;
-import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.systems.http.Endpoint;
 import dev.ordeal.systems.http.HttpSession;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -122,7 +122,7 @@ record StepSender(
     }
 
     private Supplier<Reply> beginOne(HttpSession own, Sending sending, Outgoing outgoing) {
-        Address server = outgoing.hop.server().address();
+        Endpoint server = outgoing.hop.server().endpoint();
         boolean isElsewhere = !server.equals(own.server());
         HttpSession connection = isElsewhere ? new HttpSession(server) : own;
         Supplier<Reply> pending = write(connection, sending, outgoing);

@@ -43,6 +43,9 @@ record CallReader(
                     "(?i)(^|;)\\s*(begin|start transaction|commit|end|rollback(?!\\s+to))\\b");
     private static final Pattern SQL_TEXT = Pattern.compile("(?s)'[^']*'|(\\$\\w*\\$).*?\\1");
 
+    private static final String HTTPS_ADVICE =
+            ". For HTTPS, write  http: {to: \"https://api:8443\"}  or add http.tls";
+
     /// Not 202, with which a server only promises to try.
     private static final List<String> USUALLY_OK = List.of("200", "201", "204");
 
@@ -148,8 +151,8 @@ record CallReader(
         if (!isRight) {
             operation.problem(
                     "http",
-                    "http must be a method and a path, without a host or spaces, such as \"POST /orders/{key}\", or a method and a kept URL; not \"%s\""
-                            .formatted(request));
+                    "http must be a method and a path, without a host or spaces, such as \"POST /orders/{key}\", or a method and a kept URL; not \"%s\"%s"
+                            .formatted(request, request.contains("https://") ? HTTPS_ADVICE : ""));
         }
         RequestHeaders headers =
                 common.limitedTo(variables).overriddenBy(RequestHeaders.read(operation));

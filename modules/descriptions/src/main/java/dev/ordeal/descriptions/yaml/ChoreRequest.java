@@ -12,7 +12,11 @@ import java.util.Objects;
 ///
 /// @param templates by the texts of the request
 record ChoreRequest(
-        NodeRequest request, String port, Map<String, Template> templates, UserCommands commands)
+        NodeRequest request,
+        String port,
+        TlsSection tls,
+        Map<String, Template> templates,
+        UserCommands commands)
         implements ServiceReader.Chore.Work {
 
     static ChoreRequest read(
@@ -27,14 +31,14 @@ record ChoreRequest(
                                 templates.put(text, reader.template(chore, key, text, false)));
         String port = NodeRequest.readPort(chore, ports);
         chore.nothingElse();
-        return new ChoreRequest(request, port, templates, commands);
+        return new ChoreRequest(request, port, reader.tls, templates, commands);
     }
 
     @Override
     public String run(Placement node, Duration timeout) throws IOException {
         Placement seen = commands.seen(node);
         return request.sendAndRequireSuccess(
-                        node.address(port),
+                        tls.endpoint(port, node.address(port)),
                         text -> Objects.requireNonNull(templates.get(text)).fill(seen),
                         timeout)
                 .body();

@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
+import dev.ordeal.systems.http.Endpoint;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -18,13 +19,12 @@ record DescribedServices(Description description, Placement node) implements Own
 
     @Override
     public Optional<Server> at(String host, int port) throws IOException {
-        Services services = ServiceDescription.services(description.services, description.nodes);
+        Services services = services();
         Address own = node.address(TestedSystem.CLIENT);
         for (var other : node.addresses().entrySet()) {
-            for (Address address : other.getValue().values()) {
-                if (address.port() == port && address.host().equals(host)) {
-                    return Optional.of(
-                            new Server(address, isSameService(services, other.getKey())));
+            for (var named : other.getValue().entrySet()) {
+                if (named.getValue().port() == port && named.getValue().host().equals(host)) {
+                    return Optional.of(serverOf(services, other.getKey(), named.getKey()));
                 }
             }
         }
@@ -33,22 +33,30 @@ record DescribedServices(Description description, Placement node) implements Own
             return advertised;
         }
         Service ownService = serviceOf(services, node.id());
-        String ownName =
-                description.attached instanceof ComposedNodes containers
-                        ? containers.service(node.id())
-                        : ownService.name();
+        String ownName = nameOfService(services, node.id());
         boolean isClientPort =
                 port == own.port()
                         || ownService.ports().contains(new Port(TestedSystem.CLIENT, port));
         if (isClientPort && (LOOPBACK.contains(host) || host.equals(ownName))) {
-            return Optional.of(new Server(own, true));
+            return Optional.of(new Server(own(), true));
         }
         if (description.attached instanceof ComposedNodes containers) {
-            return containers.hasService(host)
-                    ? Optional.of(new Server(containers.address(host, port), host.equals(ownName)))
-                    : Optional.empty();
+            if (!containers.hasService(host)) {
+                return Optional.empty();
+            }
+            Endpoint published =
+                    description
+                            .tls
+                            .forService(host)
+                            .endpoint(Integer.toString(port), containers.address(host, port));
+            return Optional.of(new Server(published, host.equals(ownName)));
         }
         return byName(services, host, port);
+    }
+
+    /// Returns the client port of the node itself.
+    Endpoint own() {
+        return endpointOf(services(), node.id(), TestedSystem.CLIENT);
     }
 
     @Override
@@ -61,17 +69,14 @@ record DescribedServices(Description description, Placement node) implements Own
         for (var other : description.identities.inside().entrySet()) {
             for (var named : other.getValue().entrySet()) {
                 if (named.getValue().port() == port && named.getValue().host().equals(host)) {
-                    return Optional.of(
-                            new Server(
-                                    node.address(other.getKey(), named.getKey()),
-                                    isSameService(services, other.getKey())));
+                    return Optional.of(serverOf(services, other.getKey(), named.getKey()));
                 }
             }
         }
         return node.addresses().keySet().stream()
                 .filter(other -> areReplicas() && hasClientPortAt(other, services, host, port))
                 .findFirst()
-                .map(other -> new Server(node.address(other, TestedSystem.CLIENT), true));
+                .map(other -> new Server(endpointOf(services, other, TestedSystem.CLIENT), true));
     }
 
     /// Peers in a compose file redirect to one of the leader's host names, or to the port that it publishes.
@@ -106,13 +111,31 @@ record DescribedServices(Description description, Placement node) implements Own
                 return service.ports().stream()
                         .filter(known -> known.number() == port)
                         .findFirst()
-                        .map(known ->
-                                new Server(
-                                        node.address(other, known.name()),
-                                        isSameService(services, other)));
+                        .map(known -> serverOf(services, other, known.name()));
             }
         }
         return Optional.empty();
+    }
+
+    private Services services() {
+        return ServiceDescription.services(description.services, description.nodes);
+    }
+
+    private Server serverOf(Services services, NodeId other, String port) {
+        return new Server(endpointOf(services, other, port), isSameService(services, other));
+    }
+
+    private Endpoint endpointOf(Services services, NodeId other, String port) {
+        return description
+                .tls
+                .forService(nameOfService(services, other))
+                .endpoint(port, node.address(other, port));
+    }
+
+    private String nameOfService(Services services, NodeId other) {
+        return description.attached instanceof ComposedNodes containers
+                ? containers.service(other)
+                : serviceOf(services, other).name();
     }
 
     private boolean isSameService(Services services, NodeId other) {

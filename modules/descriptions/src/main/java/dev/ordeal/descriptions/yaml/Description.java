@@ -64,6 +64,8 @@ final class Description {
 
     final NodeIdentities identities = new NodeIdentities(this::hostNames);
 
+
+    final TlsSection tls;
     final OutsideServices outside;
     final LoadDescription load;
     final LogRules logRules;
@@ -179,6 +181,8 @@ final class Description {
                 database == null ? described : described.stream().map(database::withPort).toList();
         nodes = services.stream().mapToInt(ServiceDescription::count).sum();
         outside = OutsideSection.read(all, services);
+        tls = TlsSection.read(all, here);
+        tls.requireAmong(all, portNames());
 
         load = new LoadDescription(all, here, clientServices(), needsClient);
         Optional<Section> log = all.section("log");
@@ -220,6 +224,14 @@ final class Description {
         failover = readFailover();
         checkFormation();
         all.nothingElse();
+    }
+
+    private List<String> portNames() {
+        return services.stream()
+                .flatMap(service -> service.ports().stream())
+                .map(Port::name)
+                .distinct()
+                .toList();
     }
 
     /// On an engine, the containers of a compose project are called n1, n2, …. This replaces the fault's service by those names.

@@ -43,6 +43,7 @@ final class FaultReader {
             Stream.concat(Stream.of("run", "http", "wait"), WORDS.stream()).toList();
 
     private final List<String> ports;
+    private final TlsSection tls;
     private final UserCommands commands;
     private final UnaryOperator<String> findBesideFile;
 
@@ -50,8 +51,13 @@ final class FaultReader {
     private final Set<String> keptNames = new HashSet<>();
 
     /// @param findBesideFile replaces an argument of a node that names a file beside `ordeal.yaml` by its path
-    FaultReader(List<String> ports, UserCommands commands, UnaryOperator<String> findBesideFile) {
+    FaultReader(
+            List<String> ports,
+            TlsSection tls,
+            UserCommands commands,
+            UnaryOperator<String> findBesideFile) {
         this.ports = ports;
+        this.tls = tls;
         this.commands = commands;
         this.findBesideFile = findBesideFile;
     }
@@ -219,7 +225,7 @@ final class FaultReader {
                     }
                     HttpSession.Response response =
                             request.sendAndRequireSuccess(
-                                    scope.outside(scope.node()).address(port),
+                                    tls.endpoint(port, scope.outside(scope.node()).address(port)),
                                     text -> filled.getOrDefault(text, text),
                                     scope.timeout());
                     keepValues(keep, response.body(), scope);

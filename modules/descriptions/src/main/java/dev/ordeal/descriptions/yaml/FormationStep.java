@@ -3,6 +3,7 @@ package dev.ordeal.descriptions.yaml;
 import dev.ordeal.descriptions.operations.HttpCall;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.FormsCluster;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Shell;
@@ -78,7 +79,8 @@ sealed interface FormationStep {
     /// Goes to the client port of the leader.
     ///
     /// @param templates for the path and for each text in the headers and the body
-    record Request(NodeRequest request, Map<String, Template> templates) implements FormationStep {
+    record Request(NodeRequest request, TlsSection tls, Map<String, Template> templates)
+            implements FormationStep {
 
         /// These say that the request itself is wrong, so repeating it would not help.
         private static final List<Integer> MISTAKES = List.of(401, 404, 405, 415, 422);
@@ -91,7 +93,7 @@ sealed interface FormationStep {
                             typed,
                             (key, text) ->
                                     templates.put(text, reader.template(step, key, text, true)));
-            return new Request(request, templates);
+            return new Request(request, reader.tls, templates);
         }
 
         @Override
@@ -102,9 +104,9 @@ sealed interface FormationStep {
                     text ->
                             Objects.requireNonNull(templates.get(text))
                                     .fill(place, cluster.inside(leader));
+            Address address = cluster.outside(leader).address(TestedSystem.CLIENT);
             HttpSession.Response response =
-                    request.send(
-                            cluster.outside(leader).address(TestedSystem.CLIENT), fill, TIMEOUT);
+                    request.send(tls.endpoint(TestedSystem.CLIENT, address), fill, TIMEOUT);
             if (request.ok().of(response).isPresent()) {
                 return;
             }

@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.system.TestedSystem.Port;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,10 +13,12 @@ import java.util.regex.Pattern;
 /// The key `http.to`: the service that gets the requests, and its client port.
 ///
 /// @param http the section, for problems
-record HttpTarget(Section http, String service, int port) {
+/// @param scheme `http`, `https`, or empty if none is typed
+record HttpTarget(Section http, String scheme, String service, int port) {
     private static final Pattern FORM =
-            Pattern.compile("(?:http://)?([\\w.-]+)(?::([1-9]\\d{0,4}))?/?");
-    private static final int DEFAULT_PORT = 80;
+            Pattern.compile("(?:(https?)://)?([\\w.-]+)(?::([1-9]\\d{0,4}))?/?");
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
 
     static Optional<HttpTarget> read(Section file) {
         return file.section("http")
@@ -25,16 +28,18 @@ record HttpTarget(Section http, String service, int port) {
     private static HttpTarget parse(Section http, String typed) {
         Matcher parts = FORM.matcher(typed);
         if (parts.matches()) {
-            int port = parts.group(2) == null ? DEFAULT_PORT : Integer.parseInt(parts.group(2));
+            String scheme = Objects.requireNonNullElse(parts.group(1), "");
+            int usualPort = scheme.equals("https") ? HTTPS_PORT : HTTP_PORT;
+            int port = parts.group(3) == null ? usualPort : Integer.parseInt(parts.group(3));
             if (port <= 65_535) {
-                return new HttpTarget(http, parts.group(1), port);
+                return new HttpTarget(http, scheme, parts.group(2), port);
             }
         }
         http.problem(
                 "to",
-                "http.to must be a service and its port for plain HTTP, such as \"api:8000\"; not \"%s\""
+                "http.to must be a service and its port, such as \"api:8000\" or \"https://api:8443\"; not \"%s\""
                         .formatted(typed));
-        return new HttpTarget(http, typed, DEFAULT_PORT);
+        return new HttpTarget(http, "", typed, HTTP_PORT);
     }
 
     /// The ports of the service, with this one as the client port.

@@ -30,6 +30,10 @@ final class KeyExamples {
             basic_auth: {user: admin, password: secret}
             basic_auth.user: admin
             http: {to: "api:8000", headers: {Authorization: "Bearer {token}"}}
+            tls: {ca: certs/ca.pem}
+            tls.ca: certs/ca.pem
+            tls.name: localhost
+            tls.ports: [client, admin]
             expired: [401, 302 /login]
             ok: [200, 201]
             absent: [404]

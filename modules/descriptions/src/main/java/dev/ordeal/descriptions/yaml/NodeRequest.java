@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.descriptions.operations.HttpCall;
 import dev.ordeal.descriptions.operations.Statuses;
-import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.systems.http.Endpoint;
 import dev.ordeal.systems.http.HttpSession;
 import dev.ordeal.systems.http.Payload;
 import java.io.IOException;
@@ -72,7 +72,7 @@ record NodeRequest(
     /// Sends it once, and returns the response, whatever its status is.
     ///
     /// @param fill replaces the placeholders of a text
-    HttpSession.Response send(Address to, UnaryOperator<String> fill, Duration timeout)
+    HttpSession.Response send(Endpoint to, UnaryOperator<String> fill, Duration timeout)
             throws IOException {
         try (HttpSession session = new HttpSession(to)) {
             return session.send(request(fill), System.nanoTime() + timeout.toNanos());
@@ -81,7 +81,7 @@ record NodeRequest(
 
     /// Sends it once, and throws if the response is not [#ok].
     HttpSession.Response sendAndRequireSuccess(
-            Address to, UnaryOperator<String> fill, Duration timeout) throws IOException {
+            Endpoint to, UnaryOperator<String> fill, Duration timeout) throws IOException {
         HttpSession.Response response = send(to, fill, timeout);
         if (ok.of(response).isEmpty()) {
             throw new IOException(

@@ -3,6 +3,7 @@ package dev.ordeal.descriptions.yaml;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.systems.http.Http;
+import dev.ordeal.systems.http.Tls;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -13,7 +14,8 @@ import java.util.Optional;
 /// started on the node's machine and answers yes with exit code 0.
 ///
 /// @param host the header `Host` of a request; empty: its address
-record Question(boolean isUrl, List<Template> words, UserCommands commands, String host) {
+/// @param tls for a URL with `https`
+record Question(boolean isUrl, List<Template> words, UserCommands commands, String host, Tls tls) {
     /// A program may need longer to start than a node to answer.
     private static final Duration PROGRAM_WAIT = Duration.ofSeconds(2);
 
@@ -21,11 +23,11 @@ record Question(boolean isUrl, List<Template> words, UserCommands commands, Stri
     private static final int NOT_FOUND = 127;
 
     Question(boolean isUrl, List<Template> words, UserCommands commands) {
-        this(isUrl, words, commands, "");
+        this(isUrl, words, commands, "", Tls.DEFAULT);
     }
 
     Question withHost(String other) {
-        return new Question(isUrl, words, commands, other);
+        return new Question(isUrl, words, commands, other, tls);
     }
 
     Duration patience(Duration timeout) {
@@ -70,7 +72,7 @@ record Question(boolean isUrl, List<Template> words, UserCommands commands, Stri
 
     private Optional<String> request(String url, Duration timeout) throws IOException {
         try {
-            return Http.probe(URI.create(url), host, timeout);
+            return Http.probe(URI.create(url), host, tls, timeout);
         } catch (IllegalArgumentException e) {
             throw new IOException("\"" + url + "\" is no address: " + e.getMessage(), e);
         }

@@ -59,14 +59,15 @@ final class RoutingClient implements ReportingClient {
         this.node = node;
         this.transcript = transcript;
         this.coded = coded;
+        DescribedServices services = new DescribedServices(description, node);
         described =
                 new DescribedClient(
                         description.load.operations.byName,
                         description.database == null
                                 ? null
                                 : description.database.seenFrom(node, description),
-                        node.address(TestedSystem.CLIENT),
-                        new DescribedServices(description, node),
+                        services.own(),
+                        services,
                         sessions,
                         process);
     }

@@ -42,6 +42,7 @@ final class ServiceReader {
     private final Path here;
     final List<Port> ports;
     final List<String> portNames;
+    final TlsSection tls;
 
     /// The `Host` that clients send to this service; empty: its address.
     private final String host;
@@ -68,6 +69,7 @@ final class ServiceReader {
                 hasClients && target.isPresent() == HttpTarget.read(file).isPresent()
                         ? SessionReader.fixedHost(file)
                         : "";
+        tls = TlsSection.read(file, here).forService(target.map(HttpTarget::service).orElse(name));
         // Where the client port is missing, that is the mistake, and not each use of it.
         Stream<String> required = name.isEmpty() ? Stream.of(TestedSystem.CLIENT) : Stream.empty();
         portNames = Stream.concat(ports.stream().map(Port::name), required).distinct().toList();
@@ -238,7 +240,7 @@ final class ServiceReader {
 
     /// @param defaultServices those in which a fault strikes that names none
     List<FaultDefinition> faults(List<String> defaultServices) {
-        FaultReader reader = new FaultReader(portNames, commands, this::beside);
+        FaultReader reader = new FaultReader(portNames, tls, commands, this::beside);
         return List.copyOf(
                 service.map(
                                 "faults",
@@ -339,7 +341,11 @@ final class ServiceReader {
                                         .formatted(key, key, typed));
                     }
                     return new Question(
-                            true, command(section, key, List.of(typed), false), commands);
+                            true,
+                            command(section, key, List.of(typed), false),
+                            commands,
+                            "",
+                            tls.tls());
                 });
     }
 

@@ -84,7 +84,7 @@ final class SessionReader {
         if (http.optionalText("to").isPresent() && !file.has("compose") && !file.has("services")) {
             http.problem(
                     "to",
-                    "http.to names a service, and this file has neither compose nor services: leave it out, and requests go to the client port");
+                    "http.to names a service, and this file has neither compose nor services: leave it out, and requests go to the client port; for HTTPS, add http.tls");
         }
         common = commonHeaders(http);
         Set<String> variables =
@@ -101,6 +101,7 @@ final class SessionReader {
             expired = typed;
         }
         sendsCookies = http.flag("cookies").orElse(true);
+        var unused = http.section("tls"); // TlsSection reads it.
         http.nothingElse();
     }
 

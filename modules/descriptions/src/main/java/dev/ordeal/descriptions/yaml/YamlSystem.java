@@ -496,13 +496,15 @@ class YamlSystem extends DescribedSystem
     @Override
     public RequestTemplates requestTemplates() {
         ServiceDescription called = service(usual.clientNodes().getFirst());
+        String scheme = description.tls.ports().contains(CLIENT) ? "https://" : "";
         return description.load.templates(
                 name ->
-                        description.services.stream()
-                                .filter(service -> service.name().equals(name))
-                                .findFirst()
-                                .orElse(called)
-                                .clientAddress(name),
+                        scheme
+                                + description.services.stream()
+                                        .filter(service -> service.name().equals(name))
+                                        .findFirst()
+                                        .orElse(called)
+                                        .clientAddress(name),
                 description.database == null ? "" : description.database.clientCommand());
     }
 

@@ -2,118 +2,128 @@ package dev.ordeal.systems.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.nemesis.system.Address;
-import java.io.BufferedInputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
-import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
-import java.net.UnknownHostException;
+import java.io.OutputStream;
+import java.net.Socket;
 import java.net.http.HttpTimeoutException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
-import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpResponse;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
+import org.apache.hc.core5.http.impl.io.ChunkedInputStream;
+import org.apache.hc.core5.http.impl.io.ContentLengthInputStream;
+import org.apache.hc.core5.http.impl.io.DefaultHttpRequestWriter;
+import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParser;
+import org.apache.hc.core5.http.impl.io.IdentityInputStream;
+import org.apache.hc.core5.http.impl.io.SessionInputBufferImpl;
+import org.apache.hc.core5.http.impl.io.SessionOutputBufferImpl;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.message.LazyLaxLineParser;
+import org.apache.hc.core5.http.message.MessageSupport;
 
 /// A connection to a server of HTTP/1.1 that carries one request at a time, on the caller's thread. The JDK's client hands each
 /// request from thread to thread, which takes a sixth of a run of etcd in virtual time.
 final class HttpConnection implements AutoCloseable {
-    final Address server;
-    private final SocketChannel channel = SocketChannel.open();
-    private final Selector selector = Selector.open();
-    private final InputStream in = new BufferedInputStream(new Incoming());
+    private static final int BUFFER_BYTES = 8192;
 
-    /// When the time for the current request is over.
-    private long deadlineNanos;
+    final Endpoint server;
+    private final TimedChannel channel;
+    private final InputStream in;
+    private final OutputStream out;
+    private final SessionInputBufferImpl buffer = new SessionInputBufferImpl(BUFFER_BYTES);
 
-    HttpConnection(Address server, Duration timeout) throws IOException {
+    /// The same bytes as [#in], for whatever must not end with the connection. HttpCore would take a head that is cut off for a whole one.
+    private final InputStream unfinished =
+            new BulkInput() {
+                @Override
+                public int read(byte[] into, int offset, int length) throws IOException {
+                    int count = in.read(into, offset, length);
+                    if (count < 0) {
+                        throw new EOFException("the node closed the connection");
+                    }
+                    return count;
+                }
+            };
+
+    /// Connects, and completes the handshake of TLS. If that fails, nothing of a request has been sent.
+    HttpConnection(Endpoint server, Duration timeout) throws IOException {
         this.server = server;
-        deadlineNanos = System.nanoTime() + timeout.toNanos();
+        channel = new TimedChannel(server.address(), System.nanoTime() + timeout.toNanos());
         try {
-            channel.configureBlocking(false);
-            channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            boolean isConnected =
-                    channel.connect(new InetSocketAddress(server.host(), server.port()));
-            while (!isConnected) {
-                await(SelectionKey.OP_CONNECT);
-                isConnected = channel.finishConnect();
-            }
-        } catch (UnresolvedAddressException e) {
-            close();
-            throw new UnknownHostException(server.host());
+            Tls tls = server.tls();
+            Socket secure = tls == null ? null : tls.shakeHands(channel, server.address());
+            in = secure == null ? channel.in : secure.getInputStream();
+            out = secure == null ? channel.out : secure.getOutputStream();
         } catch (IOException e) {
-            close();
+            channel.close();
             throw e;
         }
     }
 
-    /// Sends a request, and reads the head of its response.
-    ///
-    /// @param json the body; empty: there is none
-    /// @param given further headers
-    /// @throws HttpTimeoutException after the deadline, here or when the body is read
-    Response ask(
-            String method, String path, byte[] json, Map<String, String> given, long deadlineNanos)
-            throws IOException {
-        Map<String, String> headers = new TreeMap<>(given);
-        if (json.length > 0) {
-            headers.put("Content-Type", "application/json");
-        }
-
-        write(method, path, headers, json, deadlineNanos);
-        return response(method, deadlineNanos);
-    }
-
-    /// Sends a request with any body. `Host` and `Content-Length` are added.
-    void write(
+    /// Sends a request in one piece, and returns it for [#readResponse]. `Host` and `Content-Length` are added.
+    ClassicHttpRequest write(
             String method,
             String path,
             Map<String, String> headers,
             byte[] body,
             long deadlineNanos)
             throws IOException {
-        this.deadlineNanos = deadlineNanos;
-        StringBuilder head = new StringBuilder(method + " " + path + " HTTP/1.1\r\n");
+        channel.setDeadline(deadlineNanos);
+        ClassicHttpRequest request = new BasicClassicHttpRequest(method, null, null, path);
         if (headers.keySet().stream().noneMatch("Host"::equalsIgnoreCase)) {
-            head.append("Host: " + server + "\r\n");
+            request.addHeader("Host", server.address());
         }
-        headers.forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
+        headers.forEach(request::addHeader);
         if (body.length > 0 || List.of("POST", "PUT", "PATCH").contains(method)) {
-            head.append("Content-Length: " + body.length + "\r\n");
+            request.addHeader("Content-Length", body.length);
         }
-        byte[] headBytes = (head + "\r\n").getBytes(UTF_8);
-        ByteBuffer request = ByteBuffer.allocate(headBytes.length + body.length);
-        channel.write(request.put(headBytes).put(body).flip());
-        while (request.hasRemaining()) {
-            await(SelectionKey.OP_WRITE);
-            channel.write(request);
+        var bytes = new SessionOutputBufferImpl(BUFFER_BYTES + body.length, UTF_8.newEncoder());
+        try {
+            new DefaultHttpRequestWriter().write(request, bytes, out);
+        } catch (HttpException e) {
+            throw new IOException(e);
         }
+        bytes.write(body, out);
+        bytes.flush(out);
+        return request;
     }
 
     /// Reads the head of the response to the request that was written.
-    Response response(String method, long deadlineNanos) throws IOException {
-        this.deadlineNanos = deadlineNanos;
-        Response response;
-        do {
-            response = new Response(method.equals("HEAD"));
-        } while (response.status / 100 == 1);
-        return response;
+    ///
+    /// @throws HttpTimeoutException after the deadline, here or when the body is read
+    Response readResponse(ClassicHttpRequest request, long deadlineNanos) throws IOException {
+        channel.setDeadline(deadlineNanos);
+        try {
+            var parser =
+                    new DefaultHttpResponseParser(
+                            Http1Config.DEFAULT, LazyLaxLineParser.INSTANCE, null);
+            HttpResponse head;
+            do {
+                head = parser.parse(buffer, unfinished);
+            } while (head.getCode() / 100 == 1);
+            return new Response(request, head);
+        } catch (HttpException | IllegalArgumentException e) {
+            throw new IOException(
+                    server.address() + " does not answer in HTTP: " + e.getMessage(), e);
+        }
     }
 
     /// Whether the server has left this idle connection open and silent. A request on a closed one would have an unknown outcome, and
     /// spare bytes would be taken for its response.
     boolean isStillOpen() {
         try {
-            return in.available() == 0 && channel.read(ByteBuffer.allocate(1)) == 0;
+            return !buffer.hasBufferedData() && in.available() == 0 && channel.isSilent();
         } catch (IOException e) {
             return false;
         }
@@ -121,158 +131,53 @@ final class HttpConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        try (channel) {
-            selector.close();
-        } catch (IOException e) {
-            // It is closed in any case.
-        }
-    }
-
-    /// Waits until the channel may be ready for an operation.
-    private void await(int operation) throws IOException {
-        long left = deadlineNanos - System.nanoTime();
-        if (left <= 0) {
-            throw new HttpTimeoutException("request timed out");
-        }
-        if (Thread.currentThread().isInterrupted()) {
-            throw new InterruptedIOException("interrupted");
-        }
-        channel.register(selector, operation);
-        selector.select(left / 1_000_000 + 1);
-        selector.selectedKeys().clear();
-    }
-
-    /// The bytes from the server, until the deadline.
-    private final class Incoming extends Bytes {
-        @Override
-        public int read(byte[] into, int offset, int most) throws IOException {
-            int count = 0;
-            while (count == 0 && most > 0) {
-                await(SelectionKey.OP_READ);
-                count = channel.read(ByteBuffer.wrap(into, offset, most));
-            }
-            return count;
-        }
-    }
-
-    abstract static class Bytes extends InputStream {
-        @Override
-        public abstract int read(byte[] into, int offset, int most) throws IOException;
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
-    }
-
-    private String nextLine() throws IOException {
-        StringBuilder line = new StringBuilder();
-        for (int next = in.read(); next != '\n'; next = in.read()) {
-            if (next < 0) {
-                throw new EOFException("the node closed the connection");
-            }
-            line.append((char) next);
-        }
-        return line.toString().stripTrailing();
-    }
-
-    private long number(String text, int radix) throws IOException {
-        try {
-            return Long.parseUnsignedLong(text.strip(), radix);
-        } catch (NumberFormatException e) {
-            throw new IOException(server + " does not answer in HTTP: " + text, e);
-        }
+        channel.close();
     }
 
     /// The status of a response, and its body. Closing it closes the connection.
-    final class Response extends Bytes {
-        private static final long UNTIL_CLOSED = Long.MAX_VALUE;
-
+    final class Response extends FilterInputStream {
         final int status;
         final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        final List<String> setCookies = new ArrayList<>();
-        private boolean isLast;
-        private boolean hasMoreChunks;
+        final List<String> setCookies;
 
-        /// Of the body, or of its current chunk.
-        private long bytesLeft = UNTIL_CLOSED;
+        /// Whether the server takes no further request on this connection.
+        final boolean isLast;
 
-        private Response(boolean hasOnlyHead) throws IOException {
-            String first = nextLine();
-            String[] words = first.split(" ", 3);
-            status = (int) number(words.length < 2 ? first : words[1], 10);
-            isLast = !words[0].equals("HTTP/1.1");
-            for (String line = nextLine(); !line.isEmpty(); line = nextLine()) {
-                header(line);
+        private Response(ClassicHttpRequest request, HttpResponse head) {
+            super(InputStream.nullInputStream());
+            status = head.getCode();
+            for (Header header : head.getHeaders()) {
+                boolean isList = header.getName().equalsIgnoreCase("Link");
+                headers.merge(
+                        header.getName(),
+                        header.getValue(),
+                        (first, next) -> isList ? first + ", " + next : next);
             }
-            boolean isEmpty = hasOnlyHead || status == 204 || status == 304;
-            hasMoreChunks &= !isEmpty;
-            if (hasMoreChunks || isEmpty) {
-                bytesLeft = 0;
+            setCookies = Stream.of(head.getHeaders("Set-Cookie")).map(Header::getValue).toList();
+            isLast = !DefaultConnectionReuseStrategy.INSTANCE.keepAlive(request, head, null);
+            if (MessageSupport.canResponseHaveBody(request.getMethod(), head)) {
+                in = openBody();
             }
-            isLast |= isCloseDelimited();
+        }
+
+        private InputStream openBody() {
+            String coding = headers.getOrDefault("Transfer-Encoding", "");
+            if (coding.toLowerCase(Locale.ROOT).contains("chunked")) {
+                return new ChunkedInputStream(buffer, unfinished);
+            }
+            String length = headers.get("Content-Length");
+            return length == null
+                    ? new IdentityInputStream(buffer, HttpConnection.this.in)
+                    : new ContentLengthInputStream(buffer, unfinished, Long.parseLong(length));
+        }
+
+        HttpConnection connection() {
+            return HttpConnection.this;
         }
 
         /// Whether the body has no length, and ends with the connection.
         boolean isCloseDelimited() {
-            return bytesLeft == UNTIL_CLOSED;
-        }
-
-        private void header(String line) throws IOException {
-            int colon = line.indexOf(':');
-            String name = line.substring(0, Math.max(colon, 0));
-            headers.merge(
-                    name,
-                    line.substring(colon + 1).strip(),
-                    (first, next) -> name.equalsIgnoreCase("Link") ? first + ", " + next : next);
-            String value = line.substring(colon + 1).toLowerCase(Locale.ROOT);
-            switch (name.toLowerCase(Locale.ROOT)) {
-                case "content-length" -> bytesLeft = number(value, 10);
-                case "transfer-encoding" -> hasMoreChunks = value.contains("chunked");
-                case "set-cookie" -> setCookies.add(line.substring(colon + 1).strip());
-                case "connection" -> isLast |= value.contains("close");
-                default -> {}
-            }
-        }
-
-        /// Whether the server takes no further request on this connection.
-        boolean isLast() {
-            return isLast;
-        }
-
-        @Override
-        public int read(byte[] into, int offset, int most) throws IOException {
-            if (most == 0) {
-                return 0;
-            }
-            if (bytesLeft == 0 && hasMoreChunks) {
-                beginChunk();
-            }
-            if (bytesLeft == 0) {
-                return -1;
-            }
-            int count = in.read(into, offset, (int) Math.min(most, bytesLeft));
-            if (bytesLeft == UNTIL_CLOSED) {
-                return count;
-            }
-            if (count < 0) {
-                throw new EOFException("the node closed the connection");
-            }
-            bytesLeft -= count;
-            return count;
-        }
-
-        private void beginChunk() throws IOException {
-            String line = nextLine();
-            if (line.isEmpty()) {
-                line = nextLine(); // The first one ended the chunk before.
-            }
-            bytesLeft = number(line.split(";", 2)[0], 16);
-            hasMoreChunks = bytesLeft > 0;
-            while (!hasMoreChunks && !line.isEmpty()) {
-                line = nextLine(); // Trailers
-            }
+            return in instanceof IdentityInputStream;
         }
 
         @Override

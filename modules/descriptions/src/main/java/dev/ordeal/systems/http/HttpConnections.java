@@ -1,6 +1,5 @@
 package dev.ordeal.systems.http;
 
-import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.virtual.ProcessLocal;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -9,10 +8,15 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
-/// Keeps connections for the next request.
+/// Sends requests that belong to no session, and keeps their connections for the next ones.
 final class HttpConnections {
+    private static final ProcessLocal<HttpConnections> SHARED =
+            new ProcessLocal<>(HttpConnections::new);
+
     /// Older ones are closed, so that those to nodes of earlier runs do not stay.
     /// In real time it outlasts the gap between two polls, but not the shortest usual keep-alive of servers. In
     /// simulation, stored plans depend on it.
@@ -23,10 +27,47 @@ final class HttpConnections {
     /// The oldest first.
     private final List<Idle> idle = new ArrayList<>();
 
+    /// Sends a request, and reads the head of its response. The caller must [#finish] or close that.
+    static HttpConnection.Response ask(
+            Endpoint server,
+            String method,
+            String path,
+            Map<String, String> headers,
+            byte[] body,
+            Duration timeout)
+            throws IOException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        HttpConnection connection = SHARED.get().to(server, timeout);
+        try {
+            return connection.readResponse(
+                    connection.write(method, path, new TreeMap<>(headers), body, deadline),
+                    deadline);
+        } catch (IOException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    /// Reads the whole body of a response, and keeps its connection if the server allows that.
+    static byte[] finish(HttpConnection.Response response) throws IOException {
+        try {
+            byte[] body = response.readAllBytes();
+            if (response.isLast) {
+                response.close();
+            } else {
+                SHARED.get().keep(response.connection());
+            }
+            return body;
+        } catch (IOException e) {
+            response.close();
+            throw e;
+        }
+    }
+
     /// An idle connection, or a new one.
     ///
     /// @throws ConnectException if there is none, or [HttpConnectTimeoutException]: nothing was sent then
-    HttpConnection to(Address server, Duration timeout) throws IOException {
+    private HttpConnection to(Endpoint server, Duration timeout) throws IOException {
         for (var kept = take(server); kept.isPresent(); kept = take(server)) {
             if (kept.get().isStillOpen()) {
                 return kept.get();
@@ -36,13 +77,14 @@ final class HttpConnections {
         try {
             return new HttpConnection(server, timeout);
         } catch (HttpTimeoutException e) {
-            throw new HttpConnectTimeoutException("no connection to " + server + " in time");
+            throw new HttpConnectTimeoutException(
+                    "no connection to " + server.address() + " in time");
         } catch (IOException e) {
             throw new ConnectException(e.getMessage());
         }
     }
 
-    private synchronized Optional<HttpConnection> take(Address server) {
+    private synchronized Optional<HttpConnection> take(Endpoint server) {
         closeOld();
         for (int i = idle.size() - 1; i >= 0; i--) {
             if (idle.get(i).connection.server.equals(server)) {
@@ -52,7 +94,7 @@ final class HttpConnections {
         return Optional.empty();
     }
 
-    synchronized void keep(HttpConnection connection) {
+    private synchronized void keep(HttpConnection connection) {
         idle.add(new Idle(connection, System.nanoTime()));
     }
 

@@ -1,18 +1,20 @@
 package dev.ordeal.systems.http;
 
-import dev.ordeal.nemesis.system.Address;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import org.apache.hc.client5.http.utils.DateUtils;
+import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.jspecify.annotations.Nullable;
 
 /// The requests of one client to one server, one at a time. It keeps its connection, follows no redirect, and never sends a request again.
 public final class HttpSession implements AutoCloseable {
-    private final Address server;
+    private final Endpoint server;
     private volatile @Nullable HttpConnection connection;
 
     /// A request. Its path is encoded already.
@@ -50,14 +52,18 @@ public final class HttpSession implements AutoCloseable {
             long seconds =
                     typed.matches("\\d{1,18}")
                             ? Long.parseLong(typed)
-                            : Cookie.date(typed).map(this::secondsUntil).orElse(0L);
+                            : parseDate(typed).map(this::secondsUntil).orElse(0L);
             return Math.clamp(seconds, 0, 86_400);
         }
 
         /// By the server's clock, if it tells that.
         private long secondsUntil(Instant time) {
-            Instant now = Cookie.date(headers.getOrDefault("Date", "")).orElseGet(Instant::now);
+            Instant now = parseDate(headers.getOrDefault("Date", "")).orElseGet(Instant::now);
             return Duration.between(now, time).toSeconds();
+        }
+
+        private static Optional<Instant> parseDate(String text) {
+            return Optional.ofNullable(DateUtils.parseStandardDate(text));
         }
     }
 
@@ -66,7 +72,7 @@ public final class HttpSession implements AutoCloseable {
         Response response(long deadlineNanos) throws IOException;
     }
 
-    public HttpSession(Address server) {
+    public HttpSession(Endpoint server) {
         this.server = server;
     }
 
@@ -77,7 +83,7 @@ public final class HttpSession implements AutoCloseable {
         return begin(request, deadlineNanos).response(deadlineNanos);
     }
 
-    public Address server() {
+    public Endpoint server() {
         return server;
     }
 
@@ -92,28 +98,29 @@ public final class HttpSession implements AutoCloseable {
     public Pending begin(Request request, long deadlineNanos) throws IOException {
         HttpConnection open = connected(deadlineNanos);
         try {
-            open.write(
-                    request.method,
-                    request.path,
-                    request.headers,
-                    request.body.bytes(),
-                    deadlineNanos);
+            ClassicHttpRequest sent =
+                    open.write(
+                            request.method,
+                            request.path,
+                            request.headers,
+                            request.body.bytes(),
+                            deadlineNanos);
+            return untilNanos -> read(open, sent, untilNanos);
         } catch (IOException e) {
             close();
             throw e;
         }
-        return untilNanos -> read(open, request, untilNanos);
     }
 
-    private Response read(HttpConnection open, Request request, long deadlineNanos)
+    private Response read(HttpConnection open, ClassicHttpRequest request, long deadlineNanos)
             throws IOException {
         try {
-            HttpConnection.Response response = open.response(request.method, deadlineNanos);
+            HttpConnection.Response response = open.readResponse(request, deadlineNanos);
             byte[] body = response.readNBytes(BodyText.MAX_BYTES);
             if (body.length == BodyText.MAX_BYTES) {
                 throw new IOException("the response has 16 MiB or more");
             }
-            if (response.isLast()) {
+            if (response.isLast) {
                 close();
             }
             return decoded(response, body);

@@ -6,20 +6,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.system.Address;
-import dev.ordeal.nemesis.virtual.ProcessLocal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
-import java.util.Optional;
 
 /// A client of a server with a JSON API over HTTP.
 ///
 /// @param olderPaths the beginning that older servers know instead; empty: there is none
 public record JsonApi(Address server, String paths, String olderPaths) {
-    private static final ProcessLocal<HttpConnections> CONNECTIONS =
-            new ProcessLocal<>(HttpConnections::new);
+    private static final Map<String, String> AS_JSON = Map.of("Content-Type", "application/json");
 
     public JsonApi(Address server) {
         this(server, "/", "");
@@ -29,7 +26,7 @@ public record JsonApi(Address server, String paths, String olderPaths) {
     ///
     /// @throws IOException also if the response is an error; its text is the message
     public JsonNode get(String path, Duration timeout) throws IOException {
-        return ask("GET", path, new byte[0], Map.of(), timeout, JsonApi::answer);
+        return JSON.readTree(send("GET", path, Map.of(), timeout));
     }
 
     /// Sends a request with these headers and no body, and returns the body of the response.
@@ -38,51 +35,28 @@ public record JsonApi(Address server, String paths, String olderPaths) {
     @Internal
     public byte[] send(String method, String path, Map<String, String> headers, Duration timeout)
             throws IOException {
-        return ask(
-                method,
-                path,
-                new byte[0],
-                headers,
-                timeout,
-                (connection, response) -> {
-                    byte[] body = body(response);
-                    release(connection, response);
-                    return body;
-                });
-    }
-
-    Optional<String> textIfSuccessful(String path, String host, Duration timeout)
-            throws IOException {
-        return ask(
-                "GET",
-                path,
-                new byte[0],
-                host.isEmpty() ? Map.of() : Map.of("Host", host),
-                timeout,
-                (connection, response) -> {
-                    String body = new String(response.readAllBytes(), StandardCharsets.UTF_8);
-                    release(connection, response);
-                    return response.status / 100 == 2 ? Optional.of(body) : Optional.empty();
-                });
+        return readBody(ask(method, path, headers, new byte[0], timeout));
     }
 
     /// Sends a POST request.
     ///
     /// @throws IOException also if the response is an error; its text is the message
     public JsonNode post(String path, Object body, Duration timeout) throws IOException {
-        return ask("POST", path, JSON.writeValueAsBytes(body), Map.of(), timeout, JsonApi::answer);
+        return JSON.readTree(
+                readBody(ask("POST", path, AS_JSON, JSON.writeValueAsBytes(body), timeout)));
     }
 
     /// Sends a POST request whose response is a stream of answers, which ends at the latest after the time-out.
     public MappingIterator<JsonNode> stream(String path, Object body, Duration timeout)
             throws IOException {
-        return ask(
-                "POST",
-                path,
-                JSON.writeValueAsBytes(body),
-                Map.of(),
-                timeout,
-                (connection, response) -> JSON.readerFor(JsonNode.class).readValues(response));
+        byte[] json = JSON.writeValueAsBytes(body);
+        HttpConnection.Response response = ask("POST", path, AS_JSON, json, timeout);
+        try {
+            return JSON.readerFor(JsonNode.class).readValues(response);
+        } catch (IOException e) {
+            response.close();
+            throw e;
+        }
     }
 
     /// Returns a number of an answer.
@@ -106,59 +80,30 @@ public record JsonApi(Address server, String paths, String olderPaths) {
         return new String(Base64.getDecoder().decode(base64.asText("")), StandardCharsets.UTF_8);
     }
 
-    private interface Reader<T> {
-        T read(HttpConnection connection, HttpConnection.Response response) throws IOException;
-    }
-
     /// A server that does not know the path has done nothing, and may know the older one.
-    private <T> T ask(
-            String method,
-            String path,
-            byte[] body,
-            Map<String, String> headers,
-            Duration timeout,
-            Reader<T> reader)
+    private HttpConnection.Response ask(
+            String method, String path, Map<String, String> headers, byte[] body, Duration timeout)
             throws IOException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        HttpConnection connection = CONNECTIONS.get().to(server, timeout);
-        try {
-            HttpConnection.Response response =
-                    connection.ask(method, path, body, headers, deadline);
-            if (response.status != 404 || olderPaths.isEmpty() || !path.startsWith(paths)) {
-                return reader.read(connection, response);
-            }
-            var unused = response.readAllBytes();
-            release(connection, response);
-        } catch (IOException e) {
-            connection.close();
-            throw e;
+        HttpConnection.Response response =
+                HttpConnections.ask(Endpoint.plain(server), method, path, headers, body, timeout);
+        if (response.status != 404 || olderPaths.isEmpty() || !path.startsWith(paths)) {
+            return response;
         }
+        var unused = HttpConnections.finish(response);
         Duration left = Duration.ofNanos(deadline - System.nanoTime());
         String older = olderPaths + path.substring(paths.length());
-        return new JsonApi(server).ask(method, older, body, headers, left, reader);
+        return new JsonApi(server).ask(method, older, headers, body, left);
     }
 
-    private static JsonNode answer(HttpConnection connection, HttpConnection.Response response)
-            throws IOException {
-        JsonNode answer = JSON.readTree(body(response));
-        release(connection, response);
-        return answer;
-    }
-
-    private static byte[] body(HttpConnection.Response response) throws IOException {
-        if (response.status != 200) {
+    /// Returns the body of a response with the status 200. Any other one closes its connection.
+    private static byte[] readBody(HttpConnection.Response response) throws IOException {
+        if (response.status == 200) {
+            return HttpConnections.finish(response);
+        }
+        try (response) {
             String text = new String(response.readAllBytes(), StandardCharsets.UTF_8);
             throw new IOException("HTTP %s: %s".formatted(response.status, text.strip()));
-        }
-        return response.readAllBytes();
-    }
-
-    /// Call it when the whole response has been read.
-    private static void release(HttpConnection connection, HttpConnection.Response response) {
-        if (response.isLast()) {
-            connection.close();
-        } else {
-            CONNECTIONS.get().keep(connection);
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.ordeal.descriptions.operations.Statuses.Meaning;
 import dev.ordeal.descriptions.operations.Statuses.Rule;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.systems.http.Endpoint;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +41,7 @@ final class HttpCallTest {
         return new DescribedClient(
                 Map.of("read", new DescribedOperation(call, null, "", false, false)),
                 null,
-                server.address());
+                Endpoint.plain(server.address()));
     }
 
     @ParameterizedTest

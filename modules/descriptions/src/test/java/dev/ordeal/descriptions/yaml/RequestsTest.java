@@ -224,7 +224,7 @@ final class RequestsTest {
         "ISO-8859-1,   deflate,             '',         charset=\"iso-8859-1\"",
         "UTF-8,        raw,                 '',         charset=utf8mb4",
         "UTF-8,        zstd,                '',         ''",
-        "windows-1252, '',                  <meta charset=windows-1252>, ''"
+        "UTF-8,        '',                  <meta charset=windows-1252>, ''"
     })
     void aResponseIsDecoded(String charset, String coding, String start, String parameter)
             throws Exception {
@@ -251,6 +251,11 @@ final class RequestsTest {
     void aBodyThatCannotBeDecodedIsUnknown() throws Exception {
         assertUnknown(buy("{http: GET /}", "200 x|Content-Encoding: br"), "decodes only gzip");
         assertUnknown(buy("{http: GET /}", "200 x|Content-Encoding: zstd"), "no complete zstd");
+        assertUnknown(
+                buy("{http: GET /}", "200 <meta charset=latin1>café|Content-Type: text/html"),
+                "not UTF-8, and no charset in its Content-Type");
+        assertThat(buy("{http: GET /}", "200 \u0089PNG|Content-Type: image/png"))
+                .isInstanceOf(Completion.Ok.class);
     }
 
     @Test

@@ -368,13 +368,17 @@ public final class FindingScript {
                         .collect(Collectors.joining("", "$(answer " + response, ")"));
     }
 
+    private static String toUrl(String server) {
+        return server.startsWith("https://") ? server : "http://" + server;
+    }
+
     /// Adds the inputs, and those of the functions that the lines use.
     private List<String> withPreamble(List<String> body) {
         Commands head = new Commands();
         head.lines.add("#!/bin/sh");
         commands.bases.forEach((server, variable) ->
                 head.lines.add(
-                        "[ \"$%s\" ] || %1$s=%s".formatted(variable, Word.of("http://" + server))));
+                        "[ \"$%s\" ] || %1$s=%s".formatted(variable, Word.of(toUrl(server)))));
         commands.placeholders.inputs.forEach((variable, meaning) -> {
             head.comment(
                     "Set "

@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.process.ProcessCluster;
 import dev.ordeal.systems.RunningSystem;
+import dev.ordeal.systems.http.Endpoint;
 import dev.ordeal.systems.mariadb.MariaDb;
 import dev.ordeal.systems.postgres.Postgres;
 import java.io.IOException;
@@ -42,7 +43,7 @@ final class TransactionIT {
                     new DescribedClient(
                             Map.of(name, new DescribedOperation(call, null, "", false, false)),
                             database,
-                            server.clientAddress("n1"))) {
+                            Endpoint.plain(server.clientAddress("n1")))) {
                 return client.invoke(new Operation(name, "k1", "5"), Duration.ofMinutes(1));
             }
         }
