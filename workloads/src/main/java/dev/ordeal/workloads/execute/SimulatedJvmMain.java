@@ -52,6 +52,7 @@ final class SimulatedJvmMain {
                     "dev.ordeal.systems",
                     "dev.ordeal.workloads",
                     "ch.qos.logback",
+                    "inet.ipaddr",
                     "org.apache.commons.io",
                     "org.apache.hc.client5.http.cookie",
                     "org.apache.hc.client5.http.entity",

@@ -137,6 +137,24 @@ final class ComposeFileTest {
     }
 
     @Test
+    void aFreeAddressComesFromTheRangeOfItsFamily() throws IOException {
+        ComposeFile file =
+                read(
+                        """
+                        services: {api: {image: app, networks: [inner]}}
+                        networks:
+                          inner:
+                            enable_ipv6: true
+                            ipam: {config: [{subnet: 192.0.2.0/24, ip_range: 192.0.2.128/25}, {subnet: "fd00::/48"}]}
+                        """);
+
+        assertThat(file.networkSettings().values())
+                .flatMap(NetworkSettings::addresses)
+                .map(at -> at.address().getHostAddress() + "/" + at.prefixLength())
+                .containsExactly("192.0.2.129/24", "fd00:0:0:0:0:0:0:2/48");
+    }
+
+    @Test
     void containersGetTheirFixedAddressesOrFreeOnesOfTheSubnet() throws IOException {
         ComposeFile file =
                 read(
@@ -215,6 +233,10 @@ services:
         "1, 192.0.2.256, 192.0.2.0/24, must be an address",
         "1, 192.0.2.200, 192.0.2.0/25, no subnet of this network contains",
         "2, 192.0.2.5, 192.0.2.0/24, another container has",
+        "1, 192.0.2, 192.0.2.0/25, must be an address",
+        "1, 192.0.2.1-5, 192.0.2.0/25, must be an address",
+        "1, 192.0.2.5/25, 192.0.2.0/25, must be an address",
+        "1, 192.0.2.5, 192.0.2.0, must be a subnet",
         "1, 192.0.2.5, 192.0.2.0/33, must be a subnet"
     })
     void anImpossibleAddressIsAProblem(int scale, String address, String subnet, String problem) {

@@ -198,9 +198,9 @@ final class IsolationTest {
                 project, List.of("172.28.5.0/24", "", "10.128.0.0/24", "fd00:1::/64"), note -> {});
 
         assertThat(at(project, "/services/app"))
-                .contains("join 10.129.1.7:80 172.29.0.1 [fd00:1:0:1:0:0:0:7]:80", "10.129.0.5");
+                .contains("join 10.129.1.7:80 172.29.0.1 [fd00:1:0:1::7]:80", "10.129.0.5");
         assertThat(at(project, "/networks"))
-                .contains("10.129.0.0/16", "fd00:1:0:1:0:0:0:0/64", "172.29.0.0/24");
+                .contains("10.129.0.0/16", "fd00:1:0:1::/64", "172.29.0.0/24");
     }
 
     @Test
