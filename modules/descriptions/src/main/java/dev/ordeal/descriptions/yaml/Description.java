@@ -64,7 +64,6 @@ final class Description {
 
     final NodeIdentities identities = new NodeIdentities(this::hostNames);
 
-
     final TlsSection tls;
     final OutsideServices outside;
     final LoadDescription load;

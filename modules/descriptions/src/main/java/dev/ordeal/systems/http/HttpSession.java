@@ -2,12 +2,14 @@ package dev.ordeal.systems.http;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import javax.net.ssl.SSLException;
 import org.apache.hc.client5.http.utils.DateUtils;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.jspecify.annotations.Nullable;
@@ -126,7 +128,10 @@ public final class HttpSession implements AutoCloseable {
             return decoded(response, body);
         } catch (IOException e) {
             close();
-            throw e;
+            // TLS wraps a time-out in an alert about an unexpected message.
+            throw e instanceof SSLException && e.getCause() instanceof HttpTimeoutException late
+                    ? late
+                    : e;
         }
     }
 

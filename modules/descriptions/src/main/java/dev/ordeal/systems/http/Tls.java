@@ -99,6 +99,14 @@ public record Tls(List<Certificate> trusted, String name) {
             public OutputStream getOutputStream() {
                 return channel.out;
             }
+
+            // TLS calls these two when the server has closed the connection. The owner of the
+            // channel closes that.
+            @Override
+            public void shutdownInput() {}
+
+            @Override
+            public void shutdownOutput() {}
         };
     }
 }

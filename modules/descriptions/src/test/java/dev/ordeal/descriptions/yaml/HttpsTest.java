@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,12 +30,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLServerSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Described requests against the JDK's server of HTTPS on loopback, whose certificate is for `api`. Its admin port is plain.
 final class HttpsTest {
@@ -47,6 +52,7 @@ final class HttpsTest {
     private HttpsServer api;
     private HttpServer admin;
     private int clientPort;
+    private SSLContext context;
 
     /// The port of the client for each request that arrived.
     private final List<Integer> arrivals = new CopyOnWriteArrayList<>();
@@ -57,7 +63,8 @@ final class HttpsTest {
         writePem("ca.pem", authority);
         writePem("other.pem", new CertificateAuthority(2, List.of("api")));
         api = HttpsServer.create(LOOPBACK, 0, "/", this::respond);
-        api.setHttpsConfigurator(new HttpsConfigurator(authority.newServerContext()));
+        context = authority.newServerContext();
+        api.setHttpsConfigurator(new HttpsConfigurator(context));
         api.start();
         clientPort = api.getAddress().getPort();
         admin = HttpServer.create(LOOPBACK, 0, "/", this::respond);
@@ -185,8 +192,33 @@ final class HttpsTest {
     @Test
     void aRequestWithoutAnAnswerIsUnknownAndIsNotRepeated() throws Exception {
         assertThat(buy(TRUSTED, "{http: PUT /, body: drop}", LONG))
-                .isInstanceOf(Completion.Unknown.class);
+                .isEqualTo(new Completion.Unknown("the node closed the connection"));
         assertThat(arrivals).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void aResponseMayEndWithItsConnection(String protocol) throws Exception {
+        try (SSLServerSocket server =
+                (SSLServerSocket)
+                        context.getServerSocketFactory()
+                                .createServerSocket(0, 1, LOOPBACK.getAddress())) {
+            server.setEnabledProtocols(new String[] {protocol});
+            clientPort = server.getLocalPort();
+            FutureTask<Integer> answer =
+                    new FutureTask<>(() -> {
+                        try (Socket socket = server.accept()) {
+                            int read = socket.getInputStream().read(new byte[1000]);
+                            socket.getOutputStream()
+                                    .write("HTTP/1.0 200 OK\r\n\r\n7".getBytes(UTF_8));
+                            return read;
+                        }
+                    });
+            Thread.startVirtualThread(answer);
+
+            assertThat(buy(TRUSTED, "{http: GET /}", LONG)).isEqualTo(Completion.saw(7));
+            assertThat(answer.get()).isPositive();
+        }
     }
 
     @ParameterizedTest
