@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The result of one check.
 ///
@@ -112,6 +113,33 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
         return new Finding(check, verdict, rules, details.withCompared(compared));
     }
 
+    /// What a valid finding does not cover; empty for other findings.
+    public List<Bound> bounds() {
+        return verdict instanceof Verdict.Valid valid ? valid.bounds() : List.of();
+    }
+
+    /// Adds bounds to a valid finding. Other findings promise nothing, and stay as they are.
+    public Finding withBounds(List<Bound> more) {
+        if (!(verdict instanceof Verdict.Valid valid)) {
+            return this;
+        }
+        List<Bound> all = Stream.concat(valid.bounds().stream(), more.stream()).distinct().toList();
+        return with(new Verdict.Valid(valid.sentence(), valid.witnesses(), all));
+    }
+
+    public Finding withBound(Bound.Kind kind, String sentence) {
+        return withBounds(List.of(new Bound(kind, sentence)));
+    }
+
+    /// Makes a valid finding undecided, because its check was cut short or weakened. Other findings stay as they are.
+    ///
+    /// @param sentence what may be hidden, and then the remedy
+    public Finding withDoubt(String sentence) {
+        return verdict instanceof Verdict.Valid
+                ? with(new Verdict.Undecided(sentence)).because(UndecidedReason.WEAKENED)
+                : this;
+    }
+
     /// Whether nobody asked for this check, and the run gave it nothing to compare. It neither holds nor spoils the verdict.
     @Internal
     public boolean isNotExercised() {
@@ -125,7 +153,8 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
     public Finding withSentence(String sentence) {
         Verdict reworded =
                 switch (verdict) {
-                    case Verdict.Valid valid -> new Verdict.Valid(sentence, valid.witnesses());
+                    case Verdict.Valid valid ->
+                            new Verdict.Valid(sentence, valid.witnesses(), valid.bounds());
                     case Verdict.Violated violated ->
                             new Verdict.Violated(sentence, violated.evidence());
                     case Verdict.Undecided undecided ->

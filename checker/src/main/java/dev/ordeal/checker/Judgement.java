@@ -123,6 +123,16 @@ public record Judgement(List<Finding> findings) {
                 .orElse(null);
     }
 
+    /// What a valid judgement does not cover; empty for other judgements.
+    public List<Bound> bounds() {
+        return verdict() instanceof Verdict.Valid
+                ? findings.stream()
+                        .flatMap(finding -> finding.bounds().stream())
+                        .distinct()
+                        .toList()
+                : List.of();
+    }
+
     /// The worst verdict: violated outranks undecided, and undecided outranks valid.
     public Verdict verdict() {
         return Verdict.worst(ranked().map(Finding::verdict).toList());

@@ -32,6 +32,9 @@ public enum UndecidedReason {
     /// No operation of some kind succeeded, and the run lacks nothing else. A search may have seen that kind succeed in another try.
     KIND_NEVER_SUCCEEDED,
 
+    /// The check found nothing, but something has [weakened][Finding#withDoubt] it so much that it may have missed a violation.
+    WEAKENED,
+
     /// Any other reason, such as a read without an answer, a time limit, or a check that is described wrongly.
     OTHER;
 

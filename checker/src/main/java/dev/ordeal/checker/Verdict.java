@@ -9,10 +9,17 @@ public sealed interface Verdict {
     String sentence();
 
     /// It kept its promise. A witness shows how, if the check has witnesses.
-    record Valid(String sentence, List<Witness> witnesses) implements Verdict {
+    ///
+    /// @param bounds what this verdict does not cover
+    record Valid(String sentence, List<Witness> witnesses, List<Bound> bounds) implements Verdict {
         public Valid {
             sentence = Printable.line(sentence);
             witnesses = List.copyOf(witnesses);
+            bounds = List.copyOf(bounds);
+        }
+
+        public Valid(String sentence, List<Witness> witnesses) {
+            this(sentence, witnesses, List.of());
         }
 
         public Valid(String sentence) {

@@ -94,7 +94,10 @@ public final class VerdictJson {
                 node.put("exercised", false);
             }
             switch (finding.verdict()) {
-                case Verdict.Valid valid -> witnesses(node, valid.witnesses());
+                case Verdict.Valid valid -> {
+                    bounds(node, valid.bounds());
+                    witnesses(node, valid.witnesses());
+                }
                 case Verdict.Violated violated ->
                         evidence(node.putArray("evidence"), violated.evidence());
                 case Verdict.Undecided undecided ->
@@ -165,6 +168,15 @@ public final class VerdictJson {
             ObjectNode node = MAPPER.valueToTree(piece);
             node.set(FATES, node.get(UNKNOWN_OUTCOMES));
             array.add(node);
+        }
+    }
+
+    private static void bounds(ObjectNode node, List<Bound> bounds) {
+        for (Bound bound : bounds) {
+            node.withArrayProperty("bounds")
+                    .addObject()
+                    .put("kind", bound.kind().id())
+                    .put("sentence", bound.sentence());
         }
     }
 
@@ -310,12 +322,25 @@ public final class VerdictJson {
     private static Verdict verdict(JsonNode finding) {
         String sentence = finding.path("sentence").asText();
         return switch (finding.path("verdict").asText()) {
-            case "valid" -> new Verdict.Valid(sentence, witnesses(finding.path("witnesses")));
+            case "valid" ->
+                    new Verdict.Valid(
+                            sentence,
+                            witnesses(finding.path("witnesses")),
+                            bounds(finding.path("bounds")));
             case "violated" -> new Verdict.Violated(sentence, evidence(finding.path("evidence")));
             case "undecided" -> new Verdict.Undecided(sentence, evidence(finding.path("progress")));
             case String other ->
                     throw new IllegalArgumentException("it has an unknown verdict: " + other);
         };
+    }
+
+    private static List<Bound> bounds(JsonNode array) {
+        return array.valueStream()
+                .map(bound ->
+                        new Bound(
+                                Bound.Kind.withId(bound.path("kind").asText()),
+                                bound.path("sentence").asText()))
+                .toList();
     }
 
     private static List<Witness> witnesses(JsonNode array) {

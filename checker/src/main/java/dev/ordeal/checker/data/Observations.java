@@ -33,10 +33,7 @@ final class Observations {
         if (observesAnything(history, words)) {
             // Whoever reads "valid" must know if most operations proved nothing.
             boolean thin = failed + open > done && !words.replies().isEmpty();
-            return thin
-                    ? finding.with(
-                            new Verdict.Valid(valid.sentence() + "; " + counts, valid.witnesses()))
-                    : finding;
+            return thin ? finding.withSentence(valid.sentence() + "; " + counts) : finding;
         }
         if (history.size() == 0) {
             return finding.with(

@@ -5,6 +5,7 @@ import static dev.ordeal.results.report.Descriptions.count;
 import static dev.ordeal.results.report.Descriptions.cut;
 import static dev.ordeal.results.report.Descriptions.span;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
@@ -49,6 +50,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The report for a terminal: the verdict, the evidence and its story, the checks, the faults and their effects, counts and latencies. It is
@@ -178,7 +180,10 @@ public final class TextReport {
         if (!judgement.violated().isEmpty()) {
             return List.of();
         }
-        return Findings.listWarnings(judgement).stream().map("Warning: "::concat).toList();
+        return Stream.concat(
+                        Findings.listWarnings(judgement).stream().map("Warning: "::concat),
+                        judgement.bounds().stream().map(Bound::toLine))
+                .toList();
     }
 
     private void line(String line) {
