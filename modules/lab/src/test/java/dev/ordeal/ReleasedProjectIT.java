@@ -2,6 +2,7 @@ package dev.ordeal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,8 +26,7 @@ final class ReleasedProjectIT extends StoredProjectTests {
     @ParameterizedTest
     @CsvSource({
         "night/runs/20261230-225943-my-store-register-partition, 1, VIOLATED: .*stale read of k1",
-        "triggers, 0, VALID: every check holds",
-        "shop-run, 0, VALID: every check holds: .*sales"
+        "triggers, 0, VALID: every check holds"
     })
     void aPlanMeansWhatItMeant(String run, int exitCode, String verdict) throws Exception {
         assertThat(ordeal("replay " + run + "/plan.json"))
@@ -38,6 +38,21 @@ final class ReleasedProjectIT extends StoredProjectTests {
         } else {
             ReleasedPlansIT.assertSameStrikesAndOperations(replayed, project().resolve(run));
         }
+    }
+
+    /// The shop has its bugs fixed, because it depends on the exact course of a run whether a kill of the worker hits one.
+    @Test
+    void aPlanOfAnApplicationKeepsItsStrikesAndOperations() throws Exception {
+        Path description = project().resolve("shop/ordeal.yaml");
+        Files.writeString(
+                description,
+                Files.readString(description).replace("FIXES: none", "FIXES: \"fence,dedupe\""));
+
+        assertThat(ordeal("replay shop-run/plan.json"))
+                .containsPattern("VALID: every check holds: .*sales")
+                .endsWith("exit code 0");
+        ReleasedPlansIT.assertSameStrikesAndOperations(
+                project().resolve("results/latest"), project().resolve("shop-run"));
     }
 
     @Test
