@@ -64,7 +64,7 @@ public record Judgement(List<Finding> findings) {
         return counted;
     }
 
-    /// How far the run has tested each mistake that its checks exist to catch; empty for a workload of the user, and in old records.
+    /// How far the run has tested each mistake that its checks exist to catch; empty for a workload of the user, and if the history has no goal.
     @Internal
     public List<TestedMistake> mistakes() {
         return figureOfRun(Assumptions.MISTAKES) instanceof List<?> figures

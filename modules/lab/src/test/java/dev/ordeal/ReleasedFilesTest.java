@@ -188,6 +188,33 @@ final class ReleasedFilesTest {
         assertThat(ordeal("timing", record)).isZero();
     }
 
+    /// The history of 0.4.0 has no goal, so only its stored verdict tells whether the run tested enough.
+    @Test
+    void aRecordWithoutAGoalIsValidOnlyByItsStoredFinding() throws IOException {
+        Path record = copy("e8cdd63f/programs/night/runs/20270103-003405-counter-partition+kill");
+        for (int time = 1; time <= 2; time++) {
+            assertThat(ordeal("check", record.toString())).as("%s", out).isZero();
+            assertThat(ordeal("verify", record.toString())).as("%s", out).isZero();
+        }
+        assertThat(out.toString()).contains("keeps its stored finding of assumptions, valid");
+
+        Files.delete(record.resolve("verdict.json"));
+        for (int time = 1; time <= 2; time++) {
+            out.getBuffer().setLength(0);
+            assertThat(ordeal("check", record.toString())).as("%s", out).isEqualTo(2);
+            assertThat(out.toString())
+                    .contains("does not say what the run had to reach")
+                    .doesNotContain("stored finding");
+        }
+    }
+
+    @Test
+    void aRecordWithoutAGoalKeepsItsStoredGap() throws IOException {
+        ordeal("check", copy("1741c1c/record").toString(), "--json");
+
+        assertThat(out.toString()).contains("only 4 operations completed");
+    }
+
     /// The builds name the same violation in different ways.
     @ParameterizedTest
     @CsvSource({

@@ -6,6 +6,7 @@ import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.Witness;
 import dev.ordeal.checker.bounds.Bounds;
@@ -145,6 +146,12 @@ public record Verification(String check, String verdict, String how, Optional<St
                     };
         } catch (IllegalArgumentException e) {
             return refuted(finding, String.valueOf(e.getMessage()));
+        }
+        if (now.undecidedReason().equals(Optional.of(UndecidedReason.NO_GOAL))) {
+            return of(
+                    finding,
+                    "took it as stored, because the history has no goal",
+                    Optional.empty());
         }
         return of(finding, "applied the rules again", difference(finding, now));
     }

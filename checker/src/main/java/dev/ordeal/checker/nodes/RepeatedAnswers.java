@@ -3,12 +3,10 @@ package dev.ordeal.checker.nodes;
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.Finding;
-import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Foreign;
-import dev.ordeal.checker.reach.Goal;
 import java.util.Map;
 
 /// Reports repeated requests that were answered differently from the first time. A system that carries out a request once, however
@@ -39,20 +37,11 @@ public final class RepeatedAnswers {
                                         : 0)
                         .sum();
         Compared compared = Compared.of(repetitions, Unit.REPETITION);
-        Finding finding =
-                Invariants.check(
-                        history,
-                        NAME,
-                        RULE::equals,
-                        compared.words(Unit.REPETITION)
-                                + " of a request had the answer of the first",
-                        compared);
-        // Earlier releases did not count them.
-        return finding.isNotExercised() && Goal.in(history).isEmpty()
-                ? new Finding(
-                        NAME,
-                        new Verdict.Valid("no repeated request had another answer than the first"),
-                        finding.details().figures())
-                : finding;
+        return Invariants.check(
+                history,
+                NAME,
+                RULE::equals,
+                compared.words(Unit.REPETITION) + " of a request had the answer of the first",
+                compared);
     }
 }

@@ -12,8 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What a run has to reach. The runner records it when the load begins. Records without a goal are judged by the
-/// rules of earlier releases.
+/// What a run has to reach. The runner records it when the load begins.
 ///
 /// @param faults empty if the plan does not come straight from the user's options, as in a search or after shrinking
 /// @param timeoutNanos how long a client waits for an answer

@@ -50,7 +50,7 @@ public record Probing(
                         "awaitsFailover", awaitsFailover));
     }
 
-    /// Reads what [#toFields] has made. The goals of earlier releases have no such part.
+    /// Reads what [#toFields] has made. A goal without mistakes to test has no such part.
     static Probing read(@Nullable Object stored) {
         if (!(stored instanceof Map<?, ?> fields)) {
             return NONE;

@@ -7,6 +7,7 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.events.Overload;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
+import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.reach.Gap;
 import dev.ordeal.checker.reach.Obstacle;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Makes the finding about the run itself: whether it has [tested enough][Sufficiency], with its figures and warnings.
 public final class Assumptions {
@@ -31,6 +33,9 @@ public final class Assumptions {
     public static final String TRIED_STRIKES = "strikes";
     public static final String PLANNED_OPERATIONS = "arrivals";
     public static final String MISSED_OPERATIONS = "missedArrivals";
+
+    private static final String NO_GOAL =
+            "the history does not say what the run had to reach, so only a replay of its plan can show whether it tests enough";
 
     private final RunRecord run;
     private final History history;
@@ -51,13 +56,14 @@ public final class Assumptions {
                 Sufficiency.of(run)
                         .map(rule -> new Assumptions(run, rule.operations()).describe(rule))
                         .orElseGet(() ->
-                                new Assumptions(run, OperationCounts.of(run)).checkOldRecord());
+                                new Assumptions(run, OperationCounts.of(run))
+                                        .describeWithoutGoal());
         return AgedKeys.addWarningTo(finding, run);
     }
 
     private Finding describe(Sufficiency rule) {
         List<Gap> gaps = rule.gaps();
-        Finding finding = toFinding(gaps, "");
+        Finding finding = toFinding(gaps);
         if (!rule.mistakes().isEmpty()) {
             finding =
                     finding.withFigure(
@@ -76,20 +82,25 @@ public final class Assumptions {
         return reach == null ? finding : finding.withWarnings(warnOfUnobservedStrikes(reach));
     }
 
-    private Finding checkOldRecord() {
-        OldThresholds.Result result = new OldThresholds(run, operations).apply();
-        // A run that never reached its load has no goal either, whichever release made it.
-        String remark =
-                load.isPresent()
-                        ? "; this old record was checked by the thresholds of its release"
-                        : "";
-        Finding finding = toFinding(result.gaps(), remark).withWarnings(result.warnings());
-        return result.isOnlySilence() ? finding.because(UndecidedReason.MOSTLY_SILENT) : finding;
+    /// The runner records the goal when the load begins, so a run that never reached its load has none, and only lacks operations
+    /// or faults. A load without a goal cannot be judged.
+    private Finding describeWithoutGoal() {
+        if (history.enteredNanos(RunPhase.LOAD) != Long.MAX_VALUE) {
+            return new Finding(NAME, new Verdict.Undecided(NO_GOAL), figures())
+                    .because(UndecidedReason.NO_GOAL);
+        }
+        return toFinding(
+                history.size() == 0
+                        ? List.of(new Gap.NoOperations())
+                        : Stream.concat(
+                                        Sufficiency.findKindsWithoutEffect(run),
+                                        operations.findGaps().stream())
+                                .toList());
     }
 
-    private Finding toFinding(List<Gap> gaps, String remark) {
+    private Finding toFinding(List<Gap> gaps) {
         if (gaps.isEmpty()) {
-            return new Finding(NAME, new Verdict.Valid(describeRun() + remark), figures());
+            return new Finding(NAME, new Verdict.Valid(describeRun()), figures());
         }
         Overload overload = Overload.in(history).orElse(null);
         List<String> sentences = new ArrayList<>();

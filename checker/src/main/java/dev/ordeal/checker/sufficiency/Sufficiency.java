@@ -57,7 +57,7 @@ public final class Sufficiency {
         this.reach = isOfSwarm ? Optional.empty() : run.reach();
     }
 
-    /// Empty if the record has no goal: it is from an old release, or its run never reached the load.
+    /// Empty if the record has no goal, as when its run never reached the load.
     public static Optional<Sufficiency> of(RunRecord run) {
         return Goal.in(run.history()).map(goal -> new Sufficiency(run, goal));
     }

@@ -125,13 +125,12 @@ public record JudgedRun(
     private static Judgement judgeRecord(
             RunDirectory directory, RunRecord run, Judge judge, Bounds bounds) {
         RunFacts facts = directory.facts();
+        Judgement ofChecks = StoredFindings.keepAssumptions(directory, judge.judge(run, bounds));
         Judgement judgement =
                 ErrorWarnings.of(directory, run.history())
                         .addTo(
                                 flagMissedPlantedBug(
-                                        facts,
-                                        flagUnmatchedInvariants(
-                                                directory, run, judge.judge(run, bounds))));
+                                        facts, flagUnmatchedInvariants(directory, run, ofChecks)));
         boolean simulated = facts.cluster().equals(ClusterKind.SIM.toString());
         return run.nodes().isEmpty() || simulated
                 ? new NodeLogs(directory, facts.originNanos(), run.history()).explain(judgement)

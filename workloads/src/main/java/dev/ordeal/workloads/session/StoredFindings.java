@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Judges a record again without losing what was found before. A check that does not run to its end here keeps its finding from
@@ -26,7 +27,16 @@ public final class StoredFindings {
 
     /// The judgement of a stored run, for commands that go on from its violation.
     public static Judgement judge(RunDirectory directory, RunRecord record) {
-        return keep(directory, new Judge().judge(record, Bounds.defaults()), false);
+        Judgement today = keepAssumptions(directory, new Judge().judge(record, Bounds.defaults()));
+        return keep(directory, today, false);
+    }
+
+    /// Keeps the stored finding on whether the run has tested enough, if its history has no goal by which to judge that again. An
+    /// undecided one is kept too, because it says what the run lacks.
+    public static Judgement keepAssumptions(RunDirectory directory, Judgement today) {
+        Predicate<Finding> lacksGoal =
+                finding -> finding.undecidedReason().equals(Optional.of(UndecidedReason.NO_GOAL));
+        return replace(directory, today, lacksGoal, lacksGoal.negate());
     }
 
     /// @param wasCutShort whether an interrupt or the time limit ended the judge, so that no undecided check has run to its end
@@ -39,31 +49,42 @@ public final class StoredFindings {
                                                 || reason == UndecidedReason.NOT_RUN
                                                 || reason == UndecidedReason.PROGRAM_FAILED)
                                 .isPresent();
+        return replace(directory, today, wasNotRun, stored -> stored.undecidedReason().isEmpty());
+    }
+
+    /// Replaces each finding of a check that was not run by the stored one, if that is worth keeping.
+    private static Judgement replace(
+            RunDirectory directory,
+            Judgement today,
+            Predicate<Finding> wasNotRun,
+            Predicate<Finding> isWorthKeeping) {
         if (today.findings().stream().noneMatch(wasNotRun)) {
             return today;
         }
-        Map<String, Finding> stored = decidedIn(directory);
+        Map<String, Finding> storedByCheck = readFindings(directory);
         return new Judgement(
                 today.findings().stream()
                         .map(finding -> {
-                            Finding earlier = stored.get(finding.check());
-                            return earlier != null && wasNotRun.test(finding)
-                                    ? marked(earlier, finding.verdict().sentence())
+                            Finding stored = storedByCheck.get(finding.check());
+                            return stored != null
+                                            && wasNotRun.test(finding)
+                                            && isWorthKeeping.test(stored)
+                                    ? marked(stored, finding.verdict().sentence())
                                     : finding;
                         })
                         .toList());
     }
 
-    private static Map<String, Finding> decidedIn(RunDirectory directory) {
-        Map<String, Finding> decided = new HashMap<>();
+    private static Map<String, Finding> readFindings(RunDirectory directory) {
+        Map<String, Finding> byCheck = new HashMap<>();
         try {
-            VerdictJson.read(directory.verdict()).findings().stream()
-                    .filter(finding -> finding.undecidedReason().isEmpty())
-                    .forEach(finding -> decided.put(finding.check(), finding));
+            VerdictJson.read(directory.verdict())
+                    .findings()
+                    .forEach(finding -> byCheck.put(finding.check(), finding));
         } catch (IllegalArgumentException | UncheckedIOException e) {
             // A verdict that is missing or damaged has nothing to keep.
         }
-        return decided;
+        return byCheck;
     }
 
     private static Finding marked(Finding stored, String why) {

@@ -14,6 +14,7 @@ import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.session.StoredFindings;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +101,8 @@ public record Rejudging(int judged, int left, List<Difference> differences) {
         try {
             Judgement before = VerdictJson.read(run.verdict());
             Bounds bounds = input.beside(Bounds.defaults());
-            return differences(name, before, new Judge().judge(JudgedRun.record(run), bounds));
+            Judgement now = new Judge().judge(JudgedRun.record(run), bounds);
+            return differences(name, before, StoredFindings.keepAssumptions(run, now));
         } catch (RuntimeException | OutOfMemoryError e) {
             String text = "the run has a verdict, but can no longer be read";
             return List.of(new Difference(name, text, List.of("now: " + Failure.inOneLine(e))));
@@ -138,7 +140,7 @@ public record Rejudging(int judged, int left, List<Difference> differences) {
         if (is == null || !was.verdict().label().equals(is.verdict().label())) {
             return false;
         }
-        // Older verdicts name no rules.
+        // Rules are compared only if both findings name some.
         boolean isNamed = !was.rules().isEmpty() && !is.rules().isEmpty();
         return !isNamed || Set.copyOf(was.rules()).equals(Set.copyOf(is.rules()));
     }
