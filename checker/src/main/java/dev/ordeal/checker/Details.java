@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param figures counts and lists for readers, in the form of JSON; no code depends on their names
 /// @param warnings sentences about a pass that the user may not want to count as one
 /// @param reason why the check is undecided; null if it is decided, or gave no reason. Read it with [Finding#undecidedReason]
-/// @param compared null for the checks of users, and in the verdicts of earlier releases
+/// @param compared null for the checks of users, and if it was not recorded
 public record Details(
         @Nullable String model,
         SortedMap<String, Integer> engines,

@@ -1,9 +1,5 @@
 package dev.ordeal.checker;
 
-import dev.ordeal.checker.history.ErrorKind;
-import dev.ordeal.checker.history.LegacyErrors;
-import org.jspecify.annotations.Nullable;
-
 /// The words with which the `error` of an operation of several requests tells its reader where it stopped. They decide nothing: the
 /// history has the kind of an error in a field.
 public final class FlowErrors {
@@ -14,9 +10,4 @@ public final class FlowErrors {
     public static final String SESSION_REJECTED = "the session is not accepted: ";
 
     private FlowErrors() {}
-
-    /// For the errors of histories before format 3.
-    public static boolean isRefusal(@Nullable String error) {
-        return LegacyErrors.kindOf(error) == ErrorKind.REFUSED_HALFWAY;
-    }
 }

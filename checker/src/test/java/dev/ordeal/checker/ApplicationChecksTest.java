@@ -9,7 +9,6 @@ import dev.ordeal.checker.events.KeyProbe;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
-import dev.ordeal.checker.history.LegacyErrors;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.Result;
@@ -17,9 +16,13 @@ import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.checker.nodes.TestCommands;
 import dev.ordeal.checker.progress.OperationProgress;
+import dev.ordeal.checker.reach.Goal;
+import dev.ordeal.checker.reach.Probing;
 import dev.ordeal.checker.sufficiency.Assumptions;
 import dev.ordeal.checker.sufficiency.LoadAnswers;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +36,11 @@ final class ApplicationChecksTest {
 
     private void enter(RunPhase phase) {
         log.nemesis(new NemesisEvent.PhaseEntered(++now, phase));
+        if (phase == RunPhase.LOAD) {
+            log.nemesis(
+                    new Goal(List.of(), Goal.Answers.WHILE_HEALTHY, SECOND, false, Probing.NONE)
+                            .toEvent(now));
+        }
     }
 
     /// Each takes a second, and has a process of its own.
@@ -52,8 +60,16 @@ final class ApplicationChecksTest {
     }
 
     private void fails(String f, String error, int times) {
+        fails(f, error, null, times);
+    }
+
+    /// @param kind null if the client states none
+    private void fails(String f, String error, @Nullable ErrorKind kind, int times) {
         for (int i = 0; i < times; i++) {
             long process = invoke(f, "k1", new Result.Unknown());
+            if (kind != null) {
+                log.responded(now, process, Responses.NONE.with(kind));
+            }
             log.fail(now, process, f, "k1", error);
         }
     }
@@ -70,40 +86,23 @@ final class ApplicationChecksTest {
 
     @ParameterizedTest
     @CsvSource({
-        "order, HTTP 503, 5, violated",
-        "order, HTTP 503, 1, undecided",
-        "order, HTTP 409, 5, undecided",
-        "order, mismatch, 1, valid",
-        "order, 'step 2, POST /pay: HTTP 409', 5, undecided",
-        "order, 'step 2, POST /pay: HTTP 503', 5, violated",
-        "order, not logged in: login: POST /login: HTTP 429, 5, undecided",
-        "order, refused after a change: step 2, 5, valid",
-        "never-worked, HTTP 503, 5, undecided"
+        "order, HTTP 503, , 5, violated",
+        "order, HTTP 503, , 1, undecided",
+        "order, HTTP 409, , 5, undecided",
+        "order, mismatch, , 1, valid",
+        "order, 'step 2, POST /pay: HTTP 409', REJECTED, 5, undecided",
+        "order, 'step 2, POST /pay: HTTP 503', NOT_SERVED, 5, violated",
+        "order, not logged in: login: POST /login: HTTP 429, REJECTED, 5, undecided",
+        "order, refused after a change: step 2, REFUSED_HALFWAY, 5, valid",
+        "never-worked, HTTP 503, , 5, undecided"
     })
-    void eachKindMustBeAnsweredAfterHealing(String f, String error, int times, String verdict) {
+    void eachKindMustBeAnsweredAfterHealing(
+            String f, String error, @Nullable ErrorKind kind, int times, String verdict) {
         ok("order", "k1");
         enter(RunPhase.HEAL);
         ok("browse", "k1");
-        fails(f, error, times);
+        fails(f, error, kind, times);
         assertThat(verdict(OperationProgress.NAME).label()).isEqualTo(verdict);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "HTTP 404 HTTP 500, REJECTED",
-        "'step 2, POST /pay: HTTP 503 HTTP 404', NOT_SERVED",
-        "'step 1, GET /form: timeout', NOT_SERVED",
-        "the session is not accepted: HTTP 401, REJECTED",
-        "HTTP 200 sold out, UNEXPECTED_RESPONSE",
-        "cannot keep order: no /id in HTTP 200, UNEXPECTED_RESPONSE",
-        "SQLSTATE 23505 duplicate key, REJECTED",
-        "SQLSTATE P0001 sold out, UNEXPECTED_RESPONSE",
-        "SQLSTATE 55P03 lock timeout, NOT_SERVED",
-        "HTTP 500 refused after a change: x, NOT_SERVED",
-        "timeout, OTHER"
-    })
-    void inAnOldHistoryOnlyTheCodesOfAnErrorDecideItsKind(String error, ErrorKind kind) {
-        assertThat(LegacyErrors.kindOf(error)).isEqualTo(kind);
     }
 
     @ParameterizedTest
@@ -253,6 +252,26 @@ final class ApplicationChecksTest {
                 .isEqualTo(new Verdict.Undecided("n1: its log was truncated"));
         log.nemesis(NemesisEvent.NodeFailed.asserting(2, "n1", "one leader", "", ""));
         assertThat(verdict(NodeFailures.NAME)).isInstanceOf(Verdict.Violated.class);
+    }
+
+    @Test
+    void onlyASystemThatAnswersTheRestMayLackCas() {
+        enter(RunPhase.LOAD);
+        IntStream.range(0, 10).forEach(time -> ok("read", "k1"));
+        fails("cas", "timed out", 2);
+        assertThat(assumptions().sentence()).contains("lacks: [cas]");
+
+        fails("read", "timed out", 11);
+        assertThat(assumptions().sentence()).doesNotContain("lacks");
+    }
+
+    @Test
+    void aRunThatNeverReachedItsLoadSaysWhatItLacks() {
+        enter(RunPhase.START);
+        assertThat(assumptions().sentence()).isEqualTo("there is no operation in the history");
+
+        fails("order", "timed out", 2);
+        assertThat(assumptions().sentence()).isEqualTo("none of 2 order operations succeeded");
     }
 
     private Verdict assumptions(String... checks) {

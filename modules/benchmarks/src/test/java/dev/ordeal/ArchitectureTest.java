@@ -101,9 +101,23 @@ final class ArchitectureTest {
         "dev.ordeal.workloads.plan.."
     };
 
+    /// The classes that read a record or a night.
+    private static final String READERS_OF_RESULTS =
+            "HistoryLines|ReplayComparison|RunDirectory|RecordedExchanges|RecordedLogs|Night|Signatures|Progress|NightShard";
+
+    /// The classes that compare a stored id of a bug with a violation.
+    private static final String READERS_OF_IDS = "BugId|Violation|KnownBugs|SeenBugs|Regression";
+
     /// The classes that read a stored format.
     private static final List<String> READERS =
-            List.of("PlanJson", "PlanText", "Journal", "CorpusFile", "SearchShard");
+            List.of(
+                    READERS_OF_RESULTS,
+                    READERS_OF_IDS,
+                    "PlanJson",
+                    "PlanText",
+                    "Journal",
+                    "CorpusFile",
+                    "SearchShard");
 
     private static final String REAL_DATE =
             "java\\.(lang\\.System\\.currentTimeMillis|time\\.\\w+\\.(now|system\\w*))\\(.*|java\\.util\\.Date\\.<init>\\(\\)";
@@ -195,6 +209,10 @@ final class ArchitectureTest {
         slices().matching("dev.ordeal.(**)")
                 .should()
                 .beFreeOfCycles()
+                // A stored id is a hash, so its migration derives it from today's violation.
+                .ignoreDependency(
+                        resideInAPackage("dev.ordeal.search.migration"),
+                        resideInAPackage("dev.ordeal.search.triage"))
                 // It runs the checks, and the manual imports it from the package of the types that
                 // the checks use.
                 .ignoreDependency(

@@ -11,6 +11,10 @@ import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.results.night.Night;
+import dev.ordeal.results.night.Progress;
+import dev.ordeal.results.night.Signatures;
+import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.search.guided.Discovery;
 import dev.ordeal.search.guided.Exploration;
 import dev.ordeal.search.guided.Journal;
@@ -186,6 +190,45 @@ final class ReleasedFilesTest {
         assertThat(ordeal("check", record)).as("%s", out).isEqualTo(exitCode);
         assertThat(out.toString()).contains(sentence);
         assertThat(ordeal("timing", record)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a182eaa1/night",
+                "a182eaa1/lists",
+                "437e636e/lists",
+                "e6e91d45/night",
+                "365a9e97/programs/night",
+                "d66cbbef/programs/night",
+                "2361dd8d/programs/night",
+                "e8cdd63f/programs/night",
+                "270f23da/programs/night",
+                "7f742185/programs/shop/night"
+            })
+    void opensNightsWithTheIdsOfTheirBugs(String folder) {
+        Path results = FILES.resolve(folder);
+        Signatures memory = Signatures.read(results);
+        List<Night> nights = Night.all(results);
+
+        assertThat(nights).isNotEmpty();
+        for (Night night : nights) {
+            assertThat(night.campaigns())
+                    .isNotEmpty()
+                    .allMatch(it -> it.tested().skipped().isEmpty());
+            assertThat(night.signatures())
+                    .isNotEmpty()
+                    .allMatch(seen -> memory.find(seen.id()).isPresent())
+                    .allMatch(seen -> memory.find(seen.group()).isPresent());
+            Progress.read(results, night.night())
+                    .ifPresent(progress -> assertThat(progress.bugs()).isNotEmpty());
+        }
+    }
+
+    @Test
+    void aRecordThatNamesNoSystemIsOfOurService() {
+        assertThat(new RunDirectory(FILES.resolve("1741c1c/record")).facts().system())
+                .isEqualTo("ordeal-raft");
     }
 
     /// The history of 0.4.0 has no goal, so only its stored verdict tells whether the run tested enough.

@@ -72,7 +72,7 @@ public final class HttpOutcomes {
         }
     }
 
-    /// In the order of the operations; none for a history before format 3.
+    /// In the order of the operations; none if no line has `http`.
     public static List<HttpOutcome> in(History history) {
         List<Integer> operations =
                 IntStream.range(0, history.size())

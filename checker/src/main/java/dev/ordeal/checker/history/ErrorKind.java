@@ -2,6 +2,9 @@ package dev.ordeal.checker.history;
 
 import dev.ordeal.checker.api.Internal;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// What the error of a described operation says about the application. The client knows it, and the history has it as `errorKind`.
 @Internal
@@ -23,6 +26,20 @@ public enum ErrorKind {
 
     /// An error without a status, such as a timeout or the text of a client program.
     OTHER;
+
+    private static final Pattern CODE =
+            Pattern.compile("HTTP (?<http>\\d)|SQLSTATE (?<sql>\\w\\w)");
+
+    /// The kind of an error whose client states none, by the status with which its text begins.
+    static ErrorKind ofError(@Nullable String error) {
+        Matcher code = CODE.matcher(error == null ? "" : error);
+        if (!code.lookingAt()) {
+            return OTHER;
+        }
+        return code.group("http") == null
+                ? ofSqlState(code.group("sql"))
+                : ofStatus(100 * Integer.parseInt(code.group("http")));
+    }
 
     /// The kind of an error with this HTTP status, which is 0 if there was no response.
     public static ErrorKind ofStatus(int status) {

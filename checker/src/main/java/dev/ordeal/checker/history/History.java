@@ -342,7 +342,7 @@ public final class History {
     @Internal
     public ErrorKind errorKind(int i) {
         ErrorKind stated = responses(i).errorKind();
-        return stated == null ? LegacyErrors.kindOf(error(i)) : stated;
+        return stated == null ? ErrorKind.ofError(error(i)) : stated;
     }
 
     public @Nullable String node(int i) {

@@ -4,6 +4,7 @@ import dev.ordeal.checker.answers.Fields;
 import dev.ordeal.checker.answers.ReturnLine;
 import dev.ordeal.checker.answers.Status;
 import dev.ordeal.checker.answers.UserRules;
+import dev.ordeal.checker.migration.HistoryMigration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -141,7 +142,11 @@ final class HistoryLines {
         }
         long time = timeOrPlace(line, line.nemesis || invokes);
         if (line.nemesis) {
-            builder.nemesis(NemesisCodec.read(time, f, details(line.details)));
+            Map<String, @Nullable Object> details = details(line.details);
+            if (own) {
+                HistoryMigration.upgradeEvent(f, details);
+            }
+            builder.nemesis(NemesisCodec.read(time, f, details));
             return;
         }
         Responses responses = takeResponses(line, invokes);
@@ -229,7 +234,15 @@ final class HistoryLines {
     }
 
     private Responses takeResponses(Line line, boolean invokes) {
-        if (!own || invokes || line.others == null) {
+        if (!own || invokes) {
+            return Responses.NONE;
+        }
+        if (line.error >= 0
+                && (line.others == null || !line.others.containsKey(Responses.ERROR_KIND))) {
+            HistoryMigration.findErrorKind(String.valueOf(names.get(line.error)))
+                    .ifPresent(kind -> line.other(Responses.ERROR_KIND, kind));
+        }
+        if (line.others == null) {
             return Responses.NONE;
         }
         Responses responses = Responses.takeFrom(line.others);

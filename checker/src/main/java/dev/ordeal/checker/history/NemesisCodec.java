@@ -1,6 +1,5 @@
 package dev.ordeal.checker.history;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.NemesisEvent.ClusterFailed;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
@@ -22,7 +21,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +40,6 @@ public final class NemesisCodec {
     private static final String VARIANT = "variant";
     private static final String TRIGGER = "trigger";
     private static final String SITE = "site";
-
-    /// The keys of a `value` that releases up to `d66cbbef` did not write. They add nothing to what happened in a run.
-    @Internal public static final Set<String> NEWER_KEYS = Set.of(VARIANT, TRIGGER, SITE);
 
     private NemesisCodec() {}
 

@@ -25,7 +25,7 @@ public sealed interface NemesisEvent {
     /// @param id its number in the plan; [#NO_ID] if the line has none
     /// @param kind of fault, such as `partition`
     /// @param fault its kind, variant and trigger in words, such as `partition leader`
-    /// @param variant such as `leader` or `one:api`; empty in histories of earlier releases and of other tools
+    /// @param variant such as `leader` or `one:api`; empty in the histories of other tools
     /// @param trigger the event for which it waited, such as `after "fsync wal"`; empty if it came at a time, or the variant is unknown
     record FaultRef(int id, String kind, String fault, String variant, String trigger) {
         public static final int NO_ID = -1;
@@ -169,7 +169,7 @@ public sealed interface NemesisEvent {
     /// @param reason the line of its log that says why; empty if there is none
     /// @param log lines of its log around that line
     /// @param excuse why this is no finding; empty: it is one
-    /// @param site what failed, and where; null for a broken assertion, and in histories of earlier releases
+    /// @param site what failed, and where; null for a broken assertion, and if it was not recorded
     record NodeFailed(
             long timeNanos,
             String node,

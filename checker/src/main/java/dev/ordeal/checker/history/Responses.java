@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// `errorKind`.
 ///
 /// @param status of the response that decided the outcome; 0 if that request got none
-/// @param all one for each HTTP request, in their order; empty for SQL, and in histories before format 3
+/// @param all one for each HTTP request, in their order; empty for SQL, and if the line has no `http`
 /// @param errorKind null if the operation has no error, or its client does not tell the kind
 /// @param retryAfterSeconds the `Retry-After` of the deciding response; 0 if it has none
 /// @param nextPage if the result is a list with further pages that were not read, the `pages` of a description that would read them; otherwise empty
@@ -33,15 +33,12 @@ public record Responses(
     public static final int LOGIN = 0;
 
     private static final String HTTP = "http";
-    private static final String ERROR_KIND = "errorKind";
+    static final String ERROR_KIND = "errorKind";
     private static final String STATUS = "status";
     private static final String ALL = "responses";
     private static final String RETRY_AFTER = "retryAfter";
     private static final String NEXT_PAGE = "nextPage";
-    public static final String MISSING_CURSOR = "missingCursor";
-
-    /// The keys of a line that have these facts.
-    public static final Set<String> KEYS = Set.of(HTTP, ERROR_KIND);
+    private static final String MISSING_CURSOR = "missingCursor";
 
     /// The response to one request. A step has several if it follows redirects, reads pages, polls, or is sent again after a log-in.
     ///

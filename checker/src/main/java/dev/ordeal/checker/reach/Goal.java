@@ -109,13 +109,8 @@ public record Goal(
                                 Boolean.TRUE.equals(fault.get("atLeader"))));
             }
         }
-        // Release 0.5.0 had another name for these answers.
-        Object name =
-                "NOT_NEEDED".equals(fields.get("answers"))
-                        ? Answers.TO_OWN_REQUESTS.name()
-                        : fields.get("answers");
         return Stream.of(Answers.values())
-                .filter(answers -> answers.name().equals(name))
+                .filter(answers -> answers.name().equals(fields.get("answers")))
                 .findFirst()
                 .map(answers ->
                         new Goal(

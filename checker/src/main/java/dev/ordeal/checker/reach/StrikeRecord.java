@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What the history says about one strike that was injected. [Reach#strikes] adds what the clients saw of it.
 ///
-/// @param beganNanos when the runner began to inject it; in records of earlier releases, when it was in force
+/// @param beganNanos when the runner began to inject it; if that was not recorded, when it was in force
 /// @param endedNanos when it was lifted; [Long#MAX_VALUE] if it never was
 /// @param nodes those that it hit by name
 /// @param links those that it cut or impaired

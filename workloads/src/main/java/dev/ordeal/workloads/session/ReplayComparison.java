@@ -4,12 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.events.KeyProbe;
-import dev.ordeal.checker.history.NemesisCodec;
 import dev.ordeal.checker.history.Printable;
-import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.migration.HistoryMigration;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
@@ -51,11 +49,12 @@ public record ReplayComparison(RunDirectory recorded, RunDirectory replayed) {
                 JsonNode event = event(was);
                 String process = event.path("process").asText();
                 if (isEnd(event) && event(is).path("f").asText().equals(KeyProbe.EVENT)) {
-                    return Optional.empty(); // Earlier releases did not probe keys.
+                    return Optional.empty(); // The recorded run did not probe its keys.
                 }
                 if (!Objects.equals(was, is)
                         && (event.isMissingNode()
-                                || !event.equals(withoutNewerKeys(event(is), event)))) {
+                                || !event.equals(
+                                        HistoryMigration.removeUnrecordedKeys(event(is), event)))) {
                     return Optional.of(
                             "the replay is not the recorded run: it differs from operation %s on"
                                     .formatted(openByProcess.getOrDefault(process, invoked)));
@@ -69,24 +68,6 @@ public record ReplayComparison(RunDirectory recorded, RunDirectory replayed) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /// The replayed event as the release of the recorded one would have written it.
-    private static JsonNode withoutNewerKeys(JsonNode replayed, JsonNode recorded) {
-        if (replayed.path("process").asText().equals("nemesis")
-                && replayed.path("value") instanceof ObjectNode value) {
-            NemesisCodec.NEWER_KEYS.stream()
-                    .filter(key -> !recorded.path("value").has(key))
-                    .forEach(value::remove);
-        }
-        if (replayed instanceof ObjectNode line) {
-            Responses.KEYS.stream().filter(key -> !recorded.has(key)).forEach(line::remove);
-        }
-        if (replayed.path("http") instanceof ObjectNode http
-                && !recorded.path("http").has(Responses.MISSING_CURSOR)) {
-            http.remove(Responses.MISSING_CURSOR);
-        }
-        return replayed;
     }
 
     private static boolean isEnd(JsonNode event) {

@@ -155,7 +155,7 @@ public record RunInputs(
         return OrdealBuild.CURRENT.version() + " build " + Fingerprints.ofClasses(jars);
     }
 
-    /// Empty for the records of earlier versions.
+    /// Empty if the record has no such file.
     static Optional<RunInputs> read(RunDirectory directory) {
         return StoredJson.find(directory.path().resolve(FILE), RunInputs.class);
     }

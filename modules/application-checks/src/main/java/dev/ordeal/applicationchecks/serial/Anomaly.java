@@ -179,7 +179,7 @@ public record Anomaly(
         return sentence(pairWithVariant());
     }
 
-    /// What 0.3.0 made the id of a bug of. Those ids still match, so the wording must not change.
+    /// The kind of its evidence. Stored ids of bugs are made of it, so the wording must not change.
     public String symptom() {
         return pair + ": " + field;
     }

@@ -33,7 +33,7 @@ public record Exposure(String field, List<Condition> conditions) {
         conditions = List.copyOf(conditions);
     }
 
-    /// For a finding of which only the id is known. Its symptom is a [site][Anomaly#site], or [that of 0.3.0][Anomaly#symptom].
+    /// For a finding of which only the id is known. Its symptom is a [site][Anomaly#site], or [the kind of its evidence][Anomaly#symptom].
     public static Exposure ofSymptom(String symptom) {
         String damage = symptom.replaceFirst("^.*?: ", "");
         String field =

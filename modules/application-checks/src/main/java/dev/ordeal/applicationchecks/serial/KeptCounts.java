@@ -50,8 +50,8 @@ final class KeptCounts {
                                     counts.sentBatches));
         }
         Set<List<String>> damaged = new HashSet<>();
-        // The first subject of a table names the bug. Earlier releases did not count the values of
-        // clients.
+        // The first subject of a table names the bug. The values of clients come last, so that they
+        // change no stored id.
         for (String subject :
                 counts.afterOld.keySet().stream()
                         .sorted(Comparator.comparing(KeptCounts::hasValueOfClient))

@@ -1,40 +1,17 @@
 package dev.ordeal.applicationchecks.serial;
 
-import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.api.Internal;
-import dev.ordeal.checker.failure.FailureSite;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
-/// The partitions of the tables. Release 0.4.0 took each partition for a table, so its descriptions and bug ids may name one where today's
-/// findings name the partitioned table.
+/// The partitions of the tables. A description may name a partition, but findings name the partitioned table.
 ///
 /// @param byTable the names of the partitions of each partitioned table
 @Internal
 public record Partitions(Map<String, List<String>> byTable) {
     /// The key of the figures of a violation that has its partitions.
     public static final String FIGURE = "partitions";
-
-    /// The sites that 0.4.0 may have given a site of this finding of the serial check.
-    public static Stream<FailureSite> formerSites(Finding finding, FailureSite site) {
-        if (!(finding.details().figures().get(FIGURE) instanceof Map<?, ?> figure)) {
-            return Stream.empty();
-        }
-        return figure.entrySet().stream()
-                .flatMap(table -> {
-                    String path = RowsRead.pathOf(String.valueOf(table.getKey()));
-                    return Field.isWithin(site.frame(), path)
-                                    && table.getValue() instanceof List<?> partitions
-                            ? partitions.stream()
-                                    .map(partition ->
-                                            RowsRead.pathOf(String.valueOf(partition))
-                                                    + site.frame().substring(path.length()))
-                            : Stream.empty();
-                })
-                .map(field -> new FailureSite(site.service(), site.error(), field, site.message()));
-    }
 
     /// Returns the check with the name of its table in place of each partition.
     SerialCheck withTablesIn(SerialCheck check) {

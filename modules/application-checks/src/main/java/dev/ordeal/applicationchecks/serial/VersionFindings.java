@@ -65,7 +65,7 @@ final class VersionFindings {
         }
     }
 
-    /// The first one names the bug. Those that need a clean start come last, so that they change no id of an earlier release.
+    /// The first one names the bug. Those that need a clean start come last, so that they change no stored id.
     List<Evidence> violations() {
         return Stream.concat(direct.stream(), confirmed.stream()).toList();
     }

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.cli.run.SearchMerge;
+import dev.ordeal.results.migration.NightMigration;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.search.guided.SearchShard;
 import dev.ordeal.workloads.campaign.Shard;
+import dev.ordeal.workloads.campaign.ShardFile;
 import dev.ordeal.workloads.campaign.ShardedCampaign;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
@@ -50,10 +52,15 @@ record NightShard(Night night, SortedMap<String, JsonNode> searches) {
         return new NightShard(night, searches);
     }
 
+    private static NightShard read(ShardFile file) {
+        JsonNode results = file.results(JsonNode.class);
+        NightMigration.upgrade(results.path("night"));
+        return StoredJson.JSON.convertValue(results, NightShard.class);
+    }
+
     /// Prints each search with the coverage of all shards, and one list of violations.
     static ExitCode merge(ShardedCampaign campaign, Path results, PrintWriter out) {
-        List<NightShard> shards =
-                campaign.shards().stream().map(file -> file.results(NightShard.class)).toList();
+        List<NightShard> shards = campaign.shards().stream().map(NightShard::read).toList();
         for (String title :
                 shards.stream()
                         .flatMap(shard -> shard.searches.keySet().stream())

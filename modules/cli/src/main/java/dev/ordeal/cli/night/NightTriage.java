@@ -219,7 +219,8 @@ final class NightTriage {
                                 turn, signature, new Triaged.Known(shrunk.violation(), signature)));
     }
 
-    /// Whether a fault of the plan struck, and the check of the bug decided. The earliest releases stored other names for their checks.
+    /// Whether a fault of the plan struck, and the check of the bug decided. A signature without a class of fault may name its check
+    /// differently than the plan, so only the fault counts for it.
     private static boolean couldShow(Try replay, Signature bug) {
         return (bug.needs().isEmpty() || replay.hasTested(bug.check()))
                 && (replay.plan().strikes().isEmpty()

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /// How many strikes of each entry of `--faults` counted, over all runs. Runs without figures do not count: they failed.
 ///
-/// @param effective by the entry, such as `kill:leader`; for older records, the effective strikes by their kind
+/// @param effective by the entry, such as `kill:leader`; for a run without such entries, the effective strikes by their kind
 public record FaultTotals(Map<String, Long> effective) {
     public FaultTotals {
         effective = Collections.unmodifiableMap(new TreeMap<>(effective));

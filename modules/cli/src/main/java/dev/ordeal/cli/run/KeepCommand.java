@@ -106,9 +106,7 @@ public final class KeepCommand extends OrdealCommand {
         if (system == null
                 && RunOrigin.isDescription(spec.system())
                 && Plans.ownDescription(run).isEmpty()) {
-            String tested =
-                    Objects.requireNonNullElse(
-                            Plans.runOf(run).orElseThrow().facts().system(), spec.systemName());
+            String tested = Plans.runOf(run).orElseThrow().facts().system();
             WrongArgument.when(
                     !spec.systemName().equals(tested),
                     "the run tested %s, but %s describes %s: name the right description with --system",

@@ -1,8 +1,7 @@
 package dev.ordeal.results.night;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.results.migration.NightMigration;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.StoredJson;
 import java.io.IOException;
@@ -15,7 +14,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -89,10 +87,9 @@ public record Night(
 
         public Campaign {
             coverage = Collections.unmodifiableMap(new LinkedHashMap<>(coverage));
-            tested = Objects.requireNonNullElse(tested, Tested.UNKNOWN);
         }
 
-        /// A campaign of which only the counts are known, as in files of earlier releases.
+        /// A campaign of which only the counts are known.
         public Campaign(
                 String name,
                 String kind,
@@ -160,7 +157,8 @@ public record Night(
             List<Undecided> undecided,
             List<String> notes,
             Map<String, Double> medians,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> skipped) {
+            List<String> skipped) {
+        /// What the campaign did was not recorded.
         public static final Tested UNKNOWN =
                 new Tested(
                         List.of(), 0, List.of(), List.of(), List.of(), List.of(), Map.of(),
@@ -186,7 +184,7 @@ public record Night(
     /// @param runs the number of runs of this night that showed it; 0 if it is gone, or not yet known to be fixed
     /// @param issue where the suite says that it is known; empty if it does not
     /// @param group the id of the first of the violations that occurred in the same runs; its own if it was alone
-    /// @param details null in files of earlier releases
+    /// @param details null if they were not recorded
     public record Seen(
             String id,
             String title,
@@ -195,10 +193,6 @@ public record Night(
             String issue,
             String group,
             @Nullable Details details) {
-        public Seen {
-            group = Objects.requireNonNullElse(group, id);
-        }
-
         public Seen(String id, String title, State state, long runs, String issue) {
             this(id, title, state, runs, issue, id, null);
         }
@@ -270,7 +264,8 @@ public record Night(
 
     /// Empty if there is no such night.
     public static Optional<Night> read(Path results, String night) {
-        return StoredJson.find(folder(results, night).resolve(FILE), Night.class);
+        return StoredJson.find(
+                folder(results, night).resolve(FILE), Night.class, NightMigration::upgrade);
     }
 
     /// All nights, from the first to the last.

@@ -1,7 +1,6 @@
 package dev.ordeal.results.night;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
+import dev.ordeal.results.migration.NightMigration;
 import dev.ordeal.results.record.StoredJson;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -26,8 +25,8 @@ public record Progress(
         Map<String, Long> done,
         List<String> ended,
         List<Sightings> found,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Boolean> repetitions,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Sightings> pending) {
+        Map<String, Boolean> repetitions,
+        List<Sightings> pending) {
 
     public Progress {
         done = Collections.unmodifiableMap(new LinkedHashMap<>(done));
@@ -49,7 +48,7 @@ public record Progress(
 
     /// Empty if the night never began.
     public static Optional<Progress> read(Path results, String night) {
-        return StoredJson.find(file(results, night), Progress.class);
+        return StoredJson.find(file(results, night), Progress.class, NightMigration::upgrade);
     }
 
     public void write(Path results) {

@@ -1,9 +1,7 @@
 package dev.ordeal.results.night;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -23,14 +21,13 @@ public record Sightings(
         @JsonUnwrapped Count count,
         @JsonUnwrapped Smallest smallest,
         List<Long> seeds,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> violations,
+        List<String> violations,
         Trail trail) {
 
     public static final int MAX_SEEDS = 5;
 
     public Sightings {
         violations = List.copyOf(violations);
-        trail = Objects.requireNonNullElse(trail, Trail.UNKNOWN);
         seeds = List.copyOf(seeds.subList(Math.max(0, seeds.size() - MAX_SEEDS), seeds.size()));
     }
 

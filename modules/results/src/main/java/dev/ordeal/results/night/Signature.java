@@ -2,8 +2,6 @@ package dev.ordeal.results.night;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.checker.Severity;
 import dev.ordeal.checker.Titles;
 import dev.ordeal.results.page.HtmlPage;
@@ -14,17 +12,12 @@ import java.util.stream.Stream;
 
 /// The stored form of the identity of a bug.
 ///
-/// @param system the tested system; empty for our own service, and in files of older versions
+/// @param system the tested system; empty for our own service
 /// @param kind the violation in the usual terms, such as `stale read`; empty if it has no name
 /// @param rule the broken rule, such as `election safety`; empty if the check names none
-/// @param shape [the class of fault][#needs] that the smallest run needs, and [its victims][#victims]; in earlier releases, what happened to the nodes in that run
+/// @param shape [the class of fault][#needs] that the smallest run needs, and [its victims][#victims]. A stored signature keeps its words, because its id is made of them
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record Signature(
-        @JsonSetter(nulls = Nulls.AS_EMPTY) String system,
-        String check,
-        String kind,
-        String rule,
-        List<String> shape) {
+public record Signature(String system, String check, String kind, String rule, List<String> shape) {
     public static final String NEEDS = "needs ";
 
     /// Stands in place of a class of fault if shrinking ended before that was known.
@@ -42,7 +35,6 @@ public record Signature(
         shape = List.copyOf(shape);
     }
 
-    /// A signature of this release.
     public static Signature of(
             String system, String check, String symptom, String needs, List<String> victims) {
         return new Signature(
@@ -61,7 +53,7 @@ public record Signature(
         return HexFormat.of().formatHex(HtmlPage.sha256(all)).substring(0, ID_LENGTH);
     }
 
-    /// The class of fault in words, such as `needs a crash`; empty in the signatures of earlier releases.
+    /// The class of fault in words, such as `needs a crash`; empty if the signature names none.
     public Optional<String> needs() {
         return shape.stream()
                 .filter(words -> words.startsWith(NEEDS) || words.endsWith(NOT_SHRUNK))
@@ -76,11 +68,6 @@ public record Signature(
                 .toList();
     }
 
-    /// The one signature that earlier releases gave to all violations of this check on real nodes.
-    public Signature ofCheck() {
-        return new Signature(system, check, "", "", List.of());
-    }
-
     /// The name under which nights store the violation: `linearizable: stale read`. Readers get the [#title].
     public String violation() {
         return violation(check, symptom());
@@ -93,8 +80,8 @@ public record Signature(
                 + (victims().isEmpty() ? "" : " " + VICTIM + String.join(" and ", victims()));
     }
 
-    /// The title for a finding with this sentence. Its record may have shown that a stale read is a lost write, or the reverse. Released
-    /// verdicts and journals store that only in the sentence.
+    /// The title for a finding with this sentence. Its record may have shown that a stale read is a lost write, or the reverse. Verdicts
+    /// and journals store that only in the sentence.
     public String titleFor(String sentence) {
         String other = kind.equals(STALE_READ) ? LOST_WRITE : STALE_READ;
         boolean isRenamed =

@@ -1,5 +1,6 @@
 package dev.ordeal.results.night;
 
+import dev.ordeal.results.migration.NightMigration;
 import dev.ordeal.results.record.StoredJson;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,7 @@ public record Signatures(String night, List<Sightings> all) {
 
     /// Empty before the first night.
     public static Signatures read(Path results) {
-        return StoredJson.find(file(results), Signatures.class)
+        return StoredJson.find(file(results), Signatures.class, NightMigration::upgrade)
                 .orElseGet(() -> new Signatures("", List.of()));
     }
 

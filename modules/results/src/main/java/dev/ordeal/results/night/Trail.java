@@ -1,7 +1,5 @@
 package dev.ordeal.results.night;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.results.night.Sightings.Sight;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What nights remember to follow a bug: since when it is there, whether its repetition still fails, and which runs show it.
 ///
-/// @param since the night that first saw it, or that saw it return; null in files of earlier releases
+/// @param since the night that first saw it, or that saw it return; null if that was not recorded
 /// @param lastWithout the last night before that one which ran its campaign; null if there was none
 /// @param triaged whether shrinking has tested the class of fault in its id. On real nodes, that is only the harshest fault of the plan
 /// @param repeatedOn the last night that repeated its seed or plan; empty if none did
@@ -25,8 +23,8 @@ public record Trail(
         String repeatedOn,
         boolean passed,
         List<String> records,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Symptom> symptoms,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> arguments) {
+        List<Symptom> symptoms,
+        List<String> arguments) {
 
     /// A violation in a run, which need not have an id of its own.
     ///

@@ -25,7 +25,7 @@ public record Breadcrumbs(
 
     private static final String FILE = "parents.json";
 
-    /// Pages of earlier releases have only the brand.
+    /// The brand of a page, and its breadcrumbs if it has any.
     private static final Pattern PLACE =
             Pattern.compile("(<p class=\"brand\">.*?</p>\n)(?:<nav class=\"crumbs\".*?</nav>)?");
 

@@ -167,7 +167,7 @@ public record RecordDigests(String ended, Map<String, Digest> files) {
         return files;
     }
 
-    /// Empty if there is none, as in old records and those of killed runs.
+    /// Empty if there is none, as after a killed run.
     ///
     /// @throws RecordException if it cannot be read, so that it is damaged itself
     public static Optional<RecordDigests> read(RunDirectory directory) {

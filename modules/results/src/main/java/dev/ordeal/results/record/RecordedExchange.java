@@ -42,7 +42,7 @@ public record RecordedExchange(
 
     /// What the decoder has stated about a request.
     ///
-    /// @param reads and `writes`: the tables or keys that it may read and change; `*` if it does not name them. Empty in the records of earlier releases
+    /// @param reads and `writes`: the tables or keys that it may read and change; `*` if it does not name them. Empty if they were not recorded
     /// @param transaction unique in the run; 0 outside a transaction
     public record Access(Effect effect, List<String> reads, List<String> writes, int transaction) {}
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.results.migration.RecordMigration;
 import dev.ordeal.results.record.RecordedExchange.Connection;
 import dev.ordeal.results.record.RecordedExchange.Effect;
 import dev.ordeal.results.record.RecordedExchange.Role;
@@ -15,12 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,12 +31,11 @@ import org.jspecify.annotations.Nullable;
 public record RecordedExchanges(List<RecordedExchange> all, long leftOut) {
     public static final RecordedExchanges NONE = new RecordedExchanges(List.of(), 0);
 
-    private static final Pattern READING_VERB =
-            Pattern.compile(
-                    "SELECT|HEAD|OPTIONS|[HM]?GET|HMGET|HGETALL|H?EXISTS|P?TTL|[HLX]LEN|[SZ]CARD|SMEMBERS|SISMEMBER|ZSCORE|[LXZ](REV)?RANGE.*|LINDEX|KEYS|[HSZ]?SCAN|WATCH");
+    private static final Set<String> READING_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
     public static RecordedExchanges read(RunDirectory directory) {
         List<JsonNode> lines = lines(directory.requests());
+        RecordMigration.upgrade("requests.jsonl", StoredJson.JSON.createArrayNode().addAll(lines));
         long leftOut = lines.stream().mapToLong(line -> line.path("leftOut").asLong()).sum();
         lines.removeIf(line -> !line.has("sent"));
         lines.replaceAll(
@@ -58,7 +55,6 @@ public record RecordedExchanges(List<RecordedExchange> all, long leftOut) {
                         line.path("request").asText() + " " + line.path("response").asText());
             }
         }
-        addMissingTransactions(lines);
         return new RecordedExchanges(
                 IntStream.range(0, lines.size())
                         .mapToObj(id -> exchange(id, lines.get(id)))
@@ -118,6 +114,7 @@ public record RecordedExchanges(List<RecordedExchange> all, long leftOut) {
                 call.path("status").asText()
                         + (call.has("effect") ? ", took effect" : "")
                         + (call.has("replayed") ? ", replayed" : ""));
+        call.put("effect", READING_METHODS.contains(line.split(" ", 2)[0]) ? "read" : "write");
         call.put("failed", call.path("status").asInt() >= 400);
         // The stub does not know when its caller read the response, only that a lost one was never
         // read.
@@ -178,37 +175,11 @@ public record RecordedExchanges(List<RecordedExchange> all, long leftOut) {
         return list.valueStream().map(data -> Secrets.KNOWN.masked(data.asText())).toList();
     }
 
-    /// Upgrades a record of 0.3.0, which stored only where transactions begin and end.
-    private static void addMissingTransactions(List<JsonNode> lines) {
-        Map<Connection, Integer> open = new HashMap<>();
-        for (int id = 0; id < lines.size(); id++) {
-            if (lines.get(id) instanceof ObjectNode line && !line.has("transaction")) {
-                Effect effect = effect(line);
-                if (effect == Effect.BEGIN) {
-                    open.putIfAbsent(connection(line), id + 1);
-                }
-                line.put("transaction", open.getOrDefault(connection(line), 0));
-                if (effect == Effect.COMMIT || effect == Effect.ROLLBACK) {
-                    open.remove(connection(line));
-                }
-            }
-        }
-    }
-
     private static Effect effect(JsonNode line) {
         return Stream.of(Effect.values())
                 .filter(effect -> effect.name().equalsIgnoreCase(line.path("effect").asText()))
                 .findFirst()
-                .orElseGet(() -> effectOfVerb(line.path("name").asText().split(" ", 2)[0]));
-    }
-
-    /// For the calls of stubs, and for the records of releases that stored no effect.
-    private static Effect effectOfVerb(String verb) {
-        return switch (verb) {
-            case "COMMIT", "EXEC" -> Effect.COMMIT;
-            case "ROLLBACK" -> Effect.ROLLBACK;
-            default -> READING_VERB.matcher(verb).matches() ? Effect.READ : Effect.WRITE;
-        };
+                .orElse(Effect.WRITE);
     }
 
     private static @Nullable Step step(JsonNode line, String name) {

@@ -1,5 +1,6 @@
 package dev.ordeal.results.record;
 
+import dev.ordeal.results.migration.RecordMigration;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -112,7 +113,7 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
         return parts;
     }
 
-    /// @param losses empty in the records of earlier releases
+    /// @param losses by their offsets in the log; empty if the node has no `power.jsonl`
     private static List<Line> read(
             String node, RandomAccessFile log, Part part, Map<Long, PowerLoss> losses)
             throws IOException {
@@ -135,11 +136,15 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
                             part.from,
                             number,
                             clipped(Secrets.KNOWN.masked(text)),
-                            losses.isEmpty()
-                                    ? LegacyText.powerLoss(text).orElse(null)
-                                    : losses.get(part.from)));
+                            losses.isEmpty() ? findPowerLoss(text) : losses.get(part.from)));
         }
         return lines;
+    }
+
+    private static @Nullable PowerLoss findPowerLoss(String text) {
+        return RecordMigration.findPowerLoss(text)
+                .map(loss -> StoredJson.JSON.convertValue(loss, PowerLoss.class))
+                .orElse(null);
     }
 
     private static String clipped(String text) {

@@ -3,6 +3,7 @@ package dev.ordeal.results.record;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.results.migration.RecordMigration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -299,7 +300,11 @@ public record RunDirectory(Path path) {
     ///
     /// @throws RecordException if `spec.json` is missing or not what a run writes
     public RunFacts facts() {
-        return StoredJson.read(spec(), RunFacts.class, "is not a run's specification");
+        return StoredJson.read(
+                spec(),
+                RunFacts.class,
+                "is not a run's specification",
+                json -> RecordMigration.upgrade("spec.json", json));
     }
 
     static String reason(IOException e) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The specification of a run, and its start: the content of `spec.json`, written before the first operation.
 ///
-/// @param system the name of the tested system; null in old records, which are all of our own service
+/// @param system the name of the tested system
 /// @param cluster `process` or `docker`
 /// @param timeNanos the length of the phase with load and faults
 /// @param timeoutNanos how long a client waits for an answer
@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 /// @param stopOnViolation whether the load had to end at the first violation that was seen
 /// @param originNanos the monotonic clock (`System.nanoTime()`) at time 0 of the history; the nodes' streams use the same clock
 /// @param startedAt ISO 8601, with the offset from UTC
-/// @param reservations sentences to read with the verdict, such as what the system's maintainers do not promise; old records have none
+/// @param reservations sentences to read with the verdict, such as what the system's maintainers do not promise
 /// @param ofSearch whether this run is one of a search with several seeds, which needs each kind of fault only once over all of them
 public record RunFacts(
         String workload,
-        @Nullable String system,
+        String system,
         String cluster,
         int nodes,
         int clients,
@@ -53,7 +53,7 @@ public record RunFacts(
     /// Facts of a single run.
     public RunFacts(
             String workload,
-            @Nullable String system,
+            String system,
             String cluster,
             int nodes,
             int clients,
@@ -97,7 +97,7 @@ public record RunFacts(
     /// Facts of a single run without reservations.
     public RunFacts(
             String workload,
-            @Nullable String system,
+            String system,
             String cluster,
             int nodes,
             int clients,

@@ -9,9 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// The JSON files that later versions of Ordeal must open. Their first field is the version of their format, which
-/// docs/reference/compatibility.md lists. Increase [#VERSION] only together with a migration of the files before.
+/// docs/reference/compatibility.md lists. Increase [#VERSION] only together with a step in the package `migration`.
 public final class StoredJson {
     /// Ignores fields that only later versions know.
     public static final ObjectMapper JSON =
@@ -19,7 +20,6 @@ public final class StoredJson {
 
     private static final String FIELD = "formatVersion";
 
-    /// Versions 3 to 6 only add keys, also to the history of a run, so older files and those without the field are read as they are.
     static final int VERSION = 6;
 
     private StoredJson() {}
@@ -40,11 +40,17 @@ public final class StoredJson {
         }
     }
 
-    /// Reads what this version or an earlier one has written.
+    /// Reads a file whose format needs no migration.
     ///
     /// @param damaged what to say of a file that has something else
     /// @throws RecordException if it cannot be read, or if a newer version of Ordeal wrote it in a format that this one does not know
     public static <T> T read(Path file, Class<T> type, String damaged) {
+        return read(file, type, damaged, json -> {});
+    }
+
+    /// The same for a file whose tree a migration first gives today's form.
+    public static <T> T read(
+            Path file, Class<T> type, String damaged, Consumer<JsonNode> migration) {
         try {
             JsonNode json = JSON.readTree(Files.readString(file));
             if (!json.isObject()) {
@@ -56,6 +62,7 @@ public final class StoredJson {
                         "%s: a newer Ordeal wrote this, in version %s of the format; this one reads up to version %s"
                                 .formatted(file, version, VERSION));
             }
+            migration.accept(json);
             return JSON.treeToValue(json, type);
         } catch (JsonProcessingException e) {
             String problem = e.getOriginalMessage().lines().findFirst().orElse("");
@@ -68,6 +75,13 @@ public final class StoredJson {
 
     /// Empty if there is no such file.
     public static <T> Optional<T> find(Path file, Class<T> type) {
-        return Files.exists(file) ? Optional.of(read(file, type, "is damaged")) : Optional.empty();
+        return find(file, type, json -> {});
+    }
+
+    /// The same for a file whose tree a migration first gives today's form.
+    public static <T> Optional<T> find(Path file, Class<T> type, Consumer<JsonNode> migration) {
+        return Files.exists(file)
+                ? Optional.of(read(file, type, "is damaged", migration))
+                : Optional.empty();
     }
 }

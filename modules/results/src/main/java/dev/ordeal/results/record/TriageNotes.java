@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param minimal whether the shrinker could leave nothing more out
 /// @param whyNotBranched why the record has no [Inevitability]; empty if it has one
-/// @param bugId that of the finding; null if no triage gave it one, or an earlier release did
+/// @param bugId that of the finding; null if no triage has recorded one
 /// @param check that of the finding, with which the reports begin although the run may violate others too; null like `bugId`
 /// @param shrunk whether the plan is a result of shrinking, even if that ended early
 public record TriageNotes(

@@ -126,7 +126,7 @@ final class NightPage {
         return files;
     }
 
-    /// Earlier releases did not list the records of a night, so there the time decides.
+    /// If no campaign lists what it has tested, the time decides.
     private boolean belongs(String name, String time, Function<Night.Tested, List<String>> listed) {
         boolean listsRecords =
                 night.campaigns().stream()
@@ -153,7 +153,7 @@ final class NightPage {
         }
     }
 
-    /// A night of an earlier release has no details of its own.
+    /// For a violation whose details the night has not recorded.
     private static Optional<Night.Details> remembered(Night.Seen seen, Signatures memory) {
         return memory.find(seen.id())
                 .map(bug ->

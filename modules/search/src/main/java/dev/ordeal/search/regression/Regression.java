@@ -12,6 +12,7 @@ import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.search.Try;
+import dev.ordeal.search.migration.ExpectedLogLine;
 import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.Violation;
 import dev.ordeal.workloads.plan.Scenario;

@@ -5,6 +5,7 @@ import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.search.migration.BugIdMigration;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import java.io.Serializable;
@@ -115,7 +116,7 @@ public record BugId(
     }
 
     /// A symptom that this plan has shown. The site of a crash already says where it is, so it gets no victims.
-    static BugId of(Scenario plan, String check, String symptom) {
+    public static BugId of(Scenario plan, String check, String symptom) {
         FaultClass needs = FaultClass.of(plan);
         String system = plan.spec().systemName();
         return plan.roleOf(check) == CheckRole.NODES
@@ -128,18 +129,20 @@ public record BugId(
         return symptomsIn(judgement).anyMatch(symptom::equals);
     }
 
-    /// All names that this and earlier releases give to what the check of this bug has found in a run.
+    /// All names of what the check of this bug has found in a run, with their aliases.
     public Stream<String> symptomsIn(Judgement judgement) {
         return judgement.violated().stream()
                 .filter(finding -> finding.check().equals(check))
-                .flatMap(Symptoms::allNames);
+                .flatMap(finding ->
+                        Stream.concat(
+                                Symptoms.of(finding), BugIdMigration.findOldSymptoms(finding)));
     }
 
     public BugId withSymptom(String other) {
         return new BugId(system, check, other, needs, victims);
     }
 
-    BugId needing(FaultClass otherClass, List<String> otherVictims) {
+    public BugId needing(FaultClass otherClass, List<String> otherVictims) {
         return new BugId(system, check, symptom, otherClass, otherVictims);
     }
 
@@ -168,22 +171,21 @@ public record BugId(
         return Signature.of(storedName(system), check, symptom, needs.needed(), victims);
     }
 
-    /// Reads a stored signature. One of an earlier release gets the harshest class that it may have needed.
+    /// Reads a stored signature.
     public static BugId of(Signature stored) {
-        Optional<FaultClass> needs =
-                Stream.of(FaultClass.values())
-                        .filter(each -> stored.shape().contains(each.needed()))
-                        .findFirst();
-        String name = stored.kind().isEmpty() ? stored.rule() : stored.kind();
+        Signature signature = BugIdMigration.upgrade(stored);
         return new BugId(
-                stored.system().isEmpty() ? RunSpec.DEFAULT_SYSTEM : stored.system(),
-                stored.check(),
-                needs.isPresent() ? name : Symptoms.ofKind(stored.check(), name),
-                needs.orElseGet(() -> LegacySignatures.harshestClass(stored)),
-                stored.victims());
+                signature.system().isEmpty() ? RunSpec.DEFAULT_SYSTEM : signature.system(),
+                signature.check(),
+                signature.kind(),
+                Stream.of(FaultClass.values())
+                        .filter(needs -> signature.shape().contains(needs.needed()))
+                        .findFirst()
+                        .orElse(FaultClass.UNKNOWN),
+                signature.victims());
     }
 
-    static String storedName(String system) {
+    public static String storedName(String system) {
         return system.equals(RunSpec.DEFAULT_SYSTEM) ? "" : system;
     }
 }

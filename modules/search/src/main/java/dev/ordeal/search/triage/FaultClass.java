@@ -83,7 +83,7 @@ public enum FaultClass {
                 : this;
     }
 
-    boolean isKnown() {
+    public boolean isKnown() {
         return this != UNKNOWN && this != UNKNOWN_WITH_LOST_WRITES;
     }
 
@@ -103,7 +103,7 @@ public enum FaultClass {
     }
 
     /// Part of the id of a bug, so these words must not change.
-    String needed() {
+    public String needed() {
         return isKnown() ? Signature.NEEDS + words : words;
     }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.search.triage;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.search.migration.BugIdMigration;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,14 +17,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// The bugs that the user has listed, or that earlier nights have found.
 public final class KnownBugs {
-    private record Legacy(Sightings sightings, @Nullable Scenario plan) {}
-
     private final Set<String> ids;
-    private final Map<String, Legacy> legacyById = new LinkedHashMap<>();
+    private final BugIdMigration aliases = new BugIdMigration();
 
     /// For an id that is less specific than today's, the bugs that it has matched.
     private final Map<String, Set<BugId>> coveredById = new LinkedHashMap<>();
@@ -36,15 +34,10 @@ public final class KnownBugs {
 
     /// Adds a bug of a night.
     ///
-    /// @param plan reads its smallest plan, which is needed only if an earlier release has stored it
+    /// @param plan reads its smallest plan, which few bugs need
     public void add(Sightings stored, Supplier<Optional<Scenario>> plan) {
-        String id = stored.signature().id();
-        ids.add(id);
-        // A bug that was only listed has no symptoms of its own, and is matched by its id.
-        if (stored.signature().needs().isEmpty()
-                && !stored.violations().equals(List.of(stored.signature().check()))) {
-            legacyById.computeIfAbsent(id, key -> new Legacy(stored, plan.get().orElse(null)));
-        }
+        ids.add(stored.signature().id());
+        aliases.add(stored, plan);
     }
 
     /// Those that are known now. A night adds each bug that it finds.
@@ -61,31 +54,10 @@ public final class KnownBugs {
         if (ids.isEmpty()) {
             return Optional.empty();
         }
-        Stream<Signature> current =
-                Stream.of(found.possibleBugs(), found.formerBugs(), found.bugsAtFormerSites())
-                        .flatMap(List::stream)
-                        .map(BugId::toSignature);
-        return Stream.concat(current, legacySignatures(found))
+        Stream<Signature> current = found.possibleBugs().stream().map(BugId::toSignature);
+        return Stream.concat(current, aliases.findSignatures(found))
                 .filter(signature -> ids.contains(signature.id()))
                 .findFirst();
-    }
-
-    private Stream<Signature> legacySignatures(Violation violation) {
-        BugId former =
-                violation
-                        .formerBugs()
-                        .getFirst()
-                        .needing(FaultClass.of(violation.plan()), List.of());
-        Violation found = new Violation(former, violation.plan(), violation.judgement());
-        Stream<Signature> stored =
-                legacyById.values().stream()
-                        .filter(legacy ->
-                                LegacySignatures.matches(legacy.sightings, legacy.plan, found))
-                        .map(legacy -> legacy.sightings.signature());
-        Stream<Signature> onlyListed =
-                LegacySignatures.candidates(found)
-                        .filter(signature -> !legacyById.containsKey(signature.id()));
-        return Stream.concat(stored, onlyListed);
     }
 
     /// Remembers for [#notes] that a violation was counted as a known bug.

@@ -1,6 +1,7 @@
 package dev.ordeal.search.triage;
 
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.search.migration.BugIdMigration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -88,7 +89,7 @@ public final class SeenBugs {
         nextTriage.put(suspect, BACKOFF * tries.merge(suspect, 1L, Long::sum));
     }
 
-    /// Remembers a bug that the search had found before it was resumed, perhaps in an earlier release.
+    /// Remembers a bug that the search had found before it was resumed.
     public void addEarlier(Signature signature) {
         add(BugId.of(signature), BugId.of(signature), signature);
         earlier.add(BugId.of(signature));
@@ -98,7 +99,7 @@ public final class SeenBugs {
     public Optional<Signature> match(Violation found) {
         return Stream.concat(
                         found.possibleBugs().stream(),
-                        found.formerBugs().stream().filter(earlier::contains))
+                        BugIdMigration.findAliases(found).filter(earlier::contains))
                 .map(signatures::get)
                 .filter(Objects::nonNull)
                 .findFirst();

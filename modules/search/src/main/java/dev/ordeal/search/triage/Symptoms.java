@@ -1,13 +1,10 @@
 package dev.ordeal.search.triage;
 
-import dev.ordeal.applicationchecks.serial.Partitions;
-import dev.ordeal.applicationchecks.serial.SerialCheck;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.cluster.ExitWords;
@@ -15,8 +12,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Names what a violated check has found, for a [BugId]: the site of a failure, or else the anomaly, or else the broken rule. Releases up to
-/// `d66cbbef` knew no sites, and used the kind of the evidence, which for a crash is its message.
+/// Names what a violated check has found, for a [BugId]: the site of a failure, or else the anomaly, or else the broken rule.
+/// Users store ids, so a name that changes needs an alias in `BugIdMigration`.
 public final class Symptoms {
     private static final Pattern NUMBER = Pattern.compile("\\b[a-fN]*N[a-fN]*\\b|\\w*\\d\\w*");
 
@@ -58,53 +55,12 @@ public final class Symptoms {
                 .distinct();
     }
 
-    /// Also the names of earlier releases. All crashes break the same rule, so it names none of them.
-    static Stream<String> allNames(Finding finding) {
-        Stream<String> kinds =
-                evidence(finding).stream()
-                        .filter(piece -> piece.site() != null)
-                        .map(piece -> ofKind(finding.check(), piece.kind()));
-        Stream<String> rules =
-                isOfNodes(finding.check()) ? Stream.empty() : rules(finding).stream();
-        Stream<String> sites =
-                evidence(finding).stream().flatMap(piece -> formerSites(finding, piece));
-        return Stream.of(of(finding), kinds, sites, rules).flatMap(names -> names);
-    }
-
-    /// 0.3.0 named no caller of a function that wraps a library, and read no trace within a JSON log line. 0.4.0 named a partition
-    /// instead of its table.
-    static Stream<String> formerSites(Finding finding, Evidence evidence) {
-        FailureSite site = evidence.site();
-        if (site == null) {
-            return Stream.empty();
-        }
-        if (finding.check().equals(SerialCheck.NAME)) {
-            return Partitions.formerSites(finding, site).map(Symptoms::of);
-        }
-        String callee = site.frame().split(", called from ", 2)[0];
-        Stream<FailureSite> ofLines =
-                evidence.nodeFacts().stream()
-                        .map(NodeFact::what)
-                        .filter(line -> line.contains("{\"") && line.contains("\\n"))
-                        .flatMap(line ->
-                                Stream.of("log line", ExitWords.of(1))
-                                        .map(error ->
-                                                new FailureSite(site.service(), error, "", line)));
-        return Stream.concat(
-                        Stream.of(
-                                new FailureSite(
-                                        site.service(), site.error(), callee, site.message())),
-                        ofLines)
-                .filter(former -> !former.equals(site))
-                .map(Symptoms::of);
-    }
-
     static String of(String check, Evidence evidence) {
         FailureSite site = evidence.site();
         return site == null ? ofKind(check, evidence.kind()) : of(site);
     }
 
-    private static String of(FailureSite site) {
+    public static String of(FailureSite site) {
         String error =
                 LOST_CONNECTION.matcher(site.error()).matches() ? "connection error" : site.error();
         String message = INVALID_JSON.matcher(site.message()).replaceFirst("invalid JSON");
@@ -115,7 +71,7 @@ public final class Symptoms {
 
     /// A refused compare-and-set only reads, so a wrong refusal is the same anomaly as a stale read. The digits in the name of an anomaly
     /// stay: G1a is not G2.
-    static String ofKind(String check, String kind) {
+    public static String ofKind(String check, String kind) {
         if (isOfNodes(check)) {
             return withoutNumbers(SIMULATION_REMARKS.matcher(kind).replaceFirst(""));
         }
@@ -124,17 +80,17 @@ public final class Symptoms {
                 : kind;
     }
 
-    static boolean isOfNodes(String check) {
+    public static boolean isOfNodes(String check) {
         return CheckRole.ofBuiltIn(check) == CheckRole.NODES;
     }
 
-    static List<Evidence> evidence(Finding finding) {
+    public static List<Evidence> evidence(Finding finding) {
         return finding.verdict() instanceof Verdict.Violated violated
                 ? violated.evidence()
                 : List.of();
     }
 
-    static List<String> rules(Finding finding) {
+    public static List<String> rules(Finding finding) {
         return finding.rules().stream().map(Rule::name).toList();
     }
 

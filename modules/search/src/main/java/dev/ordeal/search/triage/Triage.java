@@ -368,7 +368,7 @@ public final class Triage {
             candidates.watch(() -> {
                 Shrunk soFar = shrinker.result();
                 listener.progress(soFar.runs(), soFar.scenario());
-                // An id of an earlier release matches before the victim of the bug is known.
+                // An id that names no victim matches before the victim of the bug is known.
                 boolean isRecognized =
                         soFar.violation().bug().victims().size() <= 1
                                 && known.apply(soFar.violation()).isPresent();

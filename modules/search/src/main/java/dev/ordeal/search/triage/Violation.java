@@ -5,6 +5,7 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.search.migration.BugIdMigration;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
     /// A known bug is looked for with up to this number of the services that a plan hits, and with all of them.
     private static final int MAX_VICTIMS = 2;
 
-    /// Empty if the run does not have the symptom of this bug. A symptom of an earlier release gets the name that it has today.
+    /// Empty if the run does not have the symptom of this bug. A stored symptom gets the name that it has today.
     public static Optional<Violation> of(BugId bug, Scenario plan, Judgement judgement) {
         if (!bug.isIn(judgement)) {
             return Optional.empty();
@@ -40,7 +41,7 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
 
     /// The bugs that this may be, the most specific first. One that is not shrunk may be any bug with its symptom whose class of fault and
     /// victims its plan has. A crash is identified by its site, so it is also the one that was not shrunk earlier.
-    List<BugId> possibleBugs() {
+    public List<BugId> possibleBugs() {
         if (isShrunk()) {
             return Symptoms.isOfNodes(bug.check()) ? List.of(bug, bug.notShrunk()) : List.of(bug);
         }
@@ -68,44 +69,16 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
         return Stream.concat(Stream.of(hit), sets.reversed().stream()).distinct();
     }
 
-    /// The ids that releases up to `d66cbbef` gave to those bugs. They had neither sites nor victims, and told a delay from a crash
-    /// everywhere. One site may have several messages. In 0.3.0, the bugs of the serial check had victims, but no site.
-    List<BugId> formerBugs() {
-        List<String> symptoms =
-                allEvidence()
-                        .map(evidence -> Symptoms.ofKind(bug.check(), evidence.kind()))
-                        .toList();
-        if (plan.isSerialCheck(bug.check()) && !symptoms.isEmpty()) {
-            return symptoms.stream().map(symptom -> BugId.of(plan, bug.check(), symptom)).toList();
-        }
-        return possibleBugs().stream()
-                .filter(possible -> possible.needs().isKnown())
-                .map(possible ->
-                        possible.needing(
-                                possible.needs() == FaultClass.DELAY_OR_CRASH
-                                        ? FaultClass.of(plan)
-                                        : possible.needs(),
-                                List.of()))
-                .flatMap(possible ->
-                        symptoms.isEmpty()
-                                ? Stream.of(possible)
-                                : symptoms.stream().map(possible::withSymptom))
-                .distinct()
-                .toList();
-    }
-
-    /// The ids that earlier releases gave to those bugs, if they named their sites otherwise.
-    List<BugId> bugsAtFormerSites() {
-        return allEvidence()
-                .flatMap(evidence -> Symptoms.formerSites(finding(), evidence))
-                .flatMap(
-                        site -> possibleBugs().stream().map(possible -> possible.withSymptom(site)))
-                .toList();
-    }
-
-    /// The check and the kind of its evidence. For a crash, that is its message and not its site.
+    /// The check and the [#kind] of the violation.
     public String cause() {
-        return Signature.violation(bug.check(), formerBugs().getFirst().symptom());
+        return Signature.violation(bug.check(), kind());
+    }
+
+    /// The kind of its evidence, or else its symptom. For a crash, that is its message and not its site.
+    public String kind() {
+        return evidence()
+                .map(piece -> Symptoms.ofKind(bug.check(), piece.kind()))
+                .orElse(bug.symptom());
     }
 
     /// The sentence about this bug, which need not be the first one of its run.
@@ -128,24 +101,23 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
                                 .findFirst());
     }
 
-    Finding finding() {
+    public Finding finding() {
         return judgement.violated().stream()
                 .filter(finding -> finding.check().equals(bug.check()))
                 .findFirst()
                 .orElseThrow();
     }
 
-    Optional<Evidence> evidence() {
+    public Optional<Evidence> evidence() {
         return allEvidence().findFirst();
     }
 
-    private Stream<Evidence> allEvidence() {
+    /// The pieces of evidence that have the symptom of this bug.
+    public Stream<Evidence> allEvidence() {
         return Symptoms.evidence(finding()).stream()
                 .filter(evidence ->
                         Symptoms.of(bug.check(), evidence).equals(bug.symptom())
-                                || Symptoms.ofKind(bug.check(), evidence.kind())
-                                        .equals(bug.symptom())
-                                || Symptoms.formerSites(finding(), evidence)
+                                || BugIdMigration.findOldSymptoms(finding(), evidence)
                                         .anyMatch(bug.symptom()::equals));
     }
 }

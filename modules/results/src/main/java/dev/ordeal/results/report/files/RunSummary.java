@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /// @param verdict `valid`, `violated` or `undecided`; [#FAILED] or [#UNFINISHED] without a verdict
 /// @param sentence the result, or the reason why there is no verdict
 /// @param violated the names of the checks that found a violation
-/// @param figures null if they were not measured, as in old records
+/// @param figures null if they were not measured
 public record RunSummary(
         String startedAt,
         String system,
@@ -79,7 +79,7 @@ public record RunSummary(
     /// @param events the number of events in the nodes, such as `elections`
     /// @param expected what the tested programs and their logs were to show, and whether they did
     /// @param mostlySilent whether the run is undecided, and only because its clients got no answers for most of the load
-    /// @param counted for each entry of `--faults`, the number of strikes that counted; empty in older records
+    /// @param counted for each entry of `--faults`, the number of strikes that counted; empty if the run had no such entries
     /// @param opportunities for each mistake that the run was meant to test, by its id, the number of opportunities
     public record Measured(
             long operations,
@@ -268,7 +268,7 @@ public record RunSummary(
                 Secrets.KNOWN.maskedJson(StoredJson.JSON.writeValueAsString(this)) + "\n");
     }
 
-    /// Reads `summary.json`. If there is none, as in old records and those of failed runs, the other files give a summary without
+    /// Reads `summary.json`. If there is none, as for a failed run, the other files give a summary without
     /// figures.
     public static RunSummary read(RunDirectory directory) {
         try {
@@ -324,8 +324,7 @@ public record RunSummary(
             @Nullable Measured figures) {
         return new RunSummary(
                 facts.startedAt(),
-                // Old records, all of our own service, name no system.
-                Objects.requireNonNullElse(facts.system(), "ordeal-raft"),
+                facts.system(),
                 facts.workload(),
                 facts.cluster(),
                 facts.nodes(),

@@ -92,7 +92,7 @@ public record ServiceCall(
         return decoded().map(RecordedExchange::target).orElse("");
     }
 
-    /// Whether it may read what another call writes. The records of earlier releases tell only one table of each call.
+    /// Whether it may read what another call writes. If the tables of a call were not recorded, only the one in its name counts.
     boolean readsFrom(ServiceCall write) {
         List<String> reads = decoded().map(exchange -> exchange.access().reads()).orElse(List.of());
         return to().equals(write.to())

@@ -17,7 +17,7 @@ import java.util.Map;
 
 /// The strikes of a run, each with what the clients saw of it: the content of `strikes.json`.
 ///
-/// @param strikes empty for records of earlier releases
+/// @param strikes empty if the history has no goal
 public record StrikeReport(List<Reach.JudgedStrike> strikes) {
     private static final int MAX_REASONS = 3;
 

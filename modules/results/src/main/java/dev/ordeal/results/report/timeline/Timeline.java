@@ -12,7 +12,6 @@ import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.checker.reach.StrikeImpact;
 import dev.ordeal.checker.reach.StrikeRecord;
-import dev.ordeal.results.record.LegacyText;
 import dev.ordeal.results.report.Lists;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -173,10 +172,7 @@ public record Timeline(
         strikes.forEach((fault, events) ->
                 struck.add(
                         strike(
-                                asStruck(
-                                        LegacyText.completed(fault),
-                                        records.get(fault.id()),
-                                        recordsAims),
+                                asStruck(fault, records.get(fault.id()), recordsAims),
                                 events,
                                 records.get(fault.id()),
                                 end)));
@@ -312,7 +308,7 @@ public record Timeline(
     /// A fault of the leader may hit another node, if it waits for a moment or its plan fixes the node. Then it is named
     /// like the variant that hits any one node.
     ///
-    /// @param recordsAims false for earlier releases, which did not record whether a strike hit the leader
+    /// @param recordsAims whether the history says which strikes hit the leader
     private static FaultRef asStruck(
             FaultRef planned, @Nullable StrikeRecord record, boolean recordsAims) {
         if (record == null

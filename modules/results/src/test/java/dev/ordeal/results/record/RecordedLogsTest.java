@@ -2,7 +2,6 @@ package dev.ordeal.results.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,10 +9,8 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-final class LegacyTextTest {
+final class RecordedLogsTest {
     private static final String LINE =
             "the power failed and undid wal (0 of its 9 bytes are left), a, b (4 of its 4 bytes are left), changed names: 2\n";
 
@@ -46,21 +43,5 @@ final class LegacyTextTest {
                 "{\"logOffset\":0,\"files\":[{\"name\":\"db\",\"bytes\":7,\"bytesLeft\":3}],\"changedNames\":0}\n");
         assertThat(losses())
                 .containsExactly(new PowerLoss(List.of(new PowerLoss.File("db", 7, 3)), 0));
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    partition | partition leader | leader | ''
-                    kill | kill one:api soon after "log a leader" | one:api | soon after "log a leader"
-                    power | power all before disk call 2 since "x" | all | before disk call 2 since "x"
-                    start | start | '' | ''
-                    """)
-    void theWordsOfAFaultHaveItsVariantAndTrigger(
-            String kind, String text, String variant, String trigger) {
-        assertThat(LegacyText.completed(new FaultRef(1, kind, text)))
-                .isEqualTo(new FaultRef(1, kind, text, variant, trigger));
     }
 }

@@ -1,4 +1,4 @@
-package dev.ordeal.search.regression;
+package dev.ordeal.search.migration;
 
 import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.results.record.Secrets;
@@ -7,8 +7,9 @@ import dev.ordeal.workloads.plan.Scenario;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Lets a retest find a bug whose symptom is a logged line with the level FATAL. By itself, that level is no failure.
-final class ExpectedLogLine {
+/// Lets a retest find a bug whose symptom is a logged line with the level FATAL. Earlier releases took any such line for a failure, and
+/// today that level alone is none.
+public final class ExpectedLogLine {
     private static final String LOGGED = "a node reported a failure: ";
 
     /// What stands for a control character, a number, a date, a tab, a cut or a secret in the symptom of a bug.
@@ -18,7 +19,7 @@ final class ExpectedLogLine {
     private ExpectedLogLine() {}
 
     /// Makes the line that a symptom quotes a failure in runs of the plan. Any other symptom leaves the plan as it is.
-    static Scenario addTo(Scenario plan, String symptom) {
+    public static Scenario addTo(Scenario plan, String symptom) {
         if (!symptom.startsWith(LOGGED)
                 || !LogRules.pattern(LogRules.LOG_LEVEL).matcher(symptom).find()) {
             return plan;

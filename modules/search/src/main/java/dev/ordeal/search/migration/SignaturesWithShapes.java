@@ -1,14 +1,21 @@
-package dev.ordeal.search.triage;
+package dev.ordeal.search.migration;
 
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.search.triage.BugId;
+import dev.ordeal.search.triage.FaultClass;
+import dev.ordeal.search.triage.Symptoms;
+import dev.ordeal.search.triage.Violation;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Those releases never replaced a fault by a milder one. So their signature also matches a finding that needs less, but never one that
 /// needs more.
-final class LegacySignatures {
+final class SignaturesWithShapes {
     private static final String LEADER = "the leader changes";
     private static final String RESTART = "nodes restart";
     private static final String DAMAGE = "data on disks is damaged";
@@ -32,7 +39,34 @@ final class LegacySignatures {
                     List.of(RESTART, DAMAGE),
                     List.of(LEADER, RESTART, DAMAGE));
 
-    private LegacySignatures() {}
+    private record Stored(Sightings sightings, @Nullable Scenario plan) {}
+
+    private final Map<String, Stored> storedById = new LinkedHashMap<>();
+
+    /// Remembers a bug of a night, if it has such a signature.
+    void add(Sightings bug, Supplier<Optional<Scenario>> plan) {
+        // A bug that was only listed has no symptoms of its own, and is matched by its id.
+        if (bug.signature().needs().isEmpty()
+                && !bug.violations().equals(List.of(bug.signature().check()))) {
+            storedById.computeIfAbsent(
+                    bug.signature().id(), id -> new Stored(bug, plan.get().orElse(null)));
+        }
+    }
+
+    /// Finds the signatures of the remembered bugs that match a violation, and then those that a suite may list for it.
+    Stream<Signature> findAll(Violation violation) {
+        BugId bug =
+                violation
+                        .bug()
+                        .withSymptom(violation.kind())
+                        .needing(FaultClass.of(violation.plan()), List.of());
+        Violation found = new Violation(bug, violation.plan(), violation.judgement());
+        return Stream.concat(
+                storedById.values().stream()
+                        .filter(stored -> matches(stored.sightings, stored.plan, found))
+                        .map(stored -> stored.sightings.signature()),
+                candidates(found).filter(signature -> !storedById.containsKey(signature.id())));
+    }
 
     static FaultClass harshestClass(Signature stored) {
         return isOfWholeCheck(stored)
@@ -44,11 +78,15 @@ final class LegacySignatures {
 
     /// Campaigns of `run` had one signature for each check.
     private static boolean isOfWholeCheck(Signature stored) {
-        return stored.equals(stored.ofCheck());
+        return stored.equals(ofWholeCheck(stored));
+    }
+
+    private static Signature ofWholeCheck(Signature signature) {
+        return new Signature(signature.system(), signature.check(), "", "", List.of());
     }
 
     /// Every signature that an earlier release may have given this violation.
-    static Stream<Signature> candidates(Violation found) {
+    private static Stream<Signature> candidates(Violation found) {
         String system = BugId.storedName(found.plan().spec().system());
         String check = found.bug().check();
         String kind = found.evidence().map(Evidence::kind).orElse("");
@@ -64,14 +102,14 @@ final class LegacySignatures {
         }
         // Only the plans of explore have a timing, and their signatures always had a symptom.
         if (found.plan().timing() == null) {
-            candidates.add(candidates.getFirst().ofCheck());
+            candidates.add(ofWholeCheck(candidates.getFirst()));
         }
         return candidates.stream()
                 .filter(stored -> found.bug().needs().isAtMost(harshestClass(stored)));
     }
 
     /// @param plan the stored plan; null if it is missing
-    static boolean matches(Sightings stored, @Nullable Scenario plan, Violation found) {
+    private static boolean matches(Sightings stored, @Nullable Scenario plan, Violation found) {
         Signature signature = stored.signature();
         BugId earlier = BugId.of(signature);
         BugId bug = found.bug();

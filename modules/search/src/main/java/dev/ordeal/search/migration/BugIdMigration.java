@@ -1,0 +1,116 @@
+package dev.ordeal.search.migration;
+
+import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.results.night.Sightings;
+import dev.ordeal.results.night.Signature;
+import dev.ordeal.search.triage.BugId;
+import dev.ordeal.search.triage.FaultClass;
+import dev.ordeal.search.triage.Symptoms;
+import dev.ordeal.search.triage.Violation;
+import dev.ordeal.workloads.plan.Scenario;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Keeps the stored ids of bugs matching. An id under `known` is only a hash, and its run may be gone, so it cannot be converted. This
+/// class goes the other way: it derives the *aliases* of today's violation, which are the ids that earlier releases gave to it.
+///
+/// **A change to how a symptom is named adds its alias to [#findRenamedSymptoms].** `known`, nights, resumed searches and regression
+/// files all get it from there. `ReleasedBugIdsTest` fails until it is added.
+public final class BugIdMigration {
+    private final SignaturesWithShapes withShapes = new SignaturesWithShapes();
+
+    /// Finds the symptoms that earlier releases named for this evidence, in ids whose other parts were today's.
+    private static Stream<String> findRenamedSymptoms(Finding finding, Evidence evidence) {
+        return Stream.of(
+                        OldSites.withoutCaller(finding, evidence),
+                        OldSites.ofJsonLogLines(finding, evidence),
+                        OldSites.inPartitions(finding, evidence))
+                .flatMap(sites -> sites)
+                .filter(site -> !site.equals(evidence.site()))
+                .map(Symptoms::of);
+    }
+
+    /// Finds all symptoms that earlier releases named for this evidence. Up to `d66cbbef` they knew no sites, and used its kind, which
+    /// for a crash is the message.
+    public static Stream<String> findOldSymptoms(Finding finding, Evidence evidence) {
+        return Stream.concat(
+                Stream.of(Symptoms.ofKind(finding.check(), evidence.kind())),
+                findRenamedSymptoms(finding, evidence));
+    }
+
+    /// The same for a whole finding. Some releases stored only its rule, but all crashes break the same rule, so it names none of them.
+    public static Stream<String> findOldSymptoms(Finding finding) {
+        Stream<String> ofEvidence =
+                Symptoms.evidence(finding).stream()
+                        .flatMap(piece ->
+                                piece.site() == null
+                                        ? findRenamedSymptoms(finding, piece)
+                                        : findOldSymptoms(finding, piece));
+        return Symptoms.isOfNodes(finding.check())
+                ? ofEvidence
+                : Stream.concat(ofEvidence, Symptoms.rules(finding).stream());
+    }
+
+    /// Finds the aliases of a violation that have a class of fault, as all ids since 0.2.0 do.
+    public static Stream<BugId> findAliases(Violation found) {
+        Stream<BugId> renamed =
+                found.allEvidence()
+                        .flatMap(evidence -> findRenamedSymptoms(found.finding(), evidence))
+                        .flatMap(symptom ->
+                                found.possibleBugs().stream().map(bug -> bug.withSymptom(symptom)));
+        return Stream.concat(findIdsWithoutSites(found), renamed);
+    }
+
+    /// Releases up to `d66cbbef` had neither sites nor victims, and told a delay from a crash everywhere. One site may have several
+    /// messages. In 0.3.0, the bugs of the serial check had victims, but no site.
+    private static Stream<BugId> findIdsWithoutSites(Violation found) {
+        String check = found.bug().check();
+        Scenario plan = found.plan();
+        List<String> kinds =
+                found.allEvidence()
+                        .map(evidence -> Symptoms.ofKind(check, evidence.kind()))
+                        .toList();
+        if (plan.isSerialCheck(check) && !kinds.isEmpty()) {
+            return kinds.stream().map(kind -> BugId.of(plan, check, kind));
+        }
+        return found.possibleBugs().stream()
+                .filter(bug -> bug.needs().isKnown())
+                .map(bug ->
+                        bug.needing(
+                                bug.needs() == FaultClass.DELAY_OR_CRASH
+                                        ? FaultClass.of(plan)
+                                        : bug.needs(),
+                                List.of()))
+                .flatMap(bug ->
+                        kinds.isEmpty() ? Stream.of(bug) : kinds.stream().map(bug::withSymptom));
+    }
+
+    /// Gives a stored signature today's form. One without a class of fault gets the harshest that it may have needed.
+    public static Signature upgrade(Signature stored) {
+        if (stored.needs().isPresent()) {
+            return stored;
+        }
+        String name = stored.kind().isEmpty() ? stored.rule() : stored.kind();
+        return Signature.of(
+                stored.system(),
+                stored.check(),
+                Symptoms.ofKind(stored.check(), name),
+                SignaturesWithShapes.harshestClass(stored).needed(),
+                stored.victims());
+    }
+
+    /// Remembers a bug of a night, because its symptoms and its plan say more exactly than its id which violations it covers.
+    ///
+    /// @param plan reads its smallest plan, which only the oldest signatures need
+    public void add(Sightings bug, Supplier<Optional<Scenario>> plan) {
+        withShapes.add(bug, plan);
+    }
+
+    /// Finds the signatures of all aliases of a violation, the most specific first.
+    public Stream<Signature> findSignatures(Violation found) {
+        return Stream.concat(findAliases(found).map(BugId::toSignature), withShapes.findAll(found));
+    }
+}
