@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NemesisCodecTest {
-    private static final FaultRef FAULT = new FaultRef(3, "partition", "partition leader");
+    private static final FaultRef FAULT =
+            new FaultRef(3, "partition", "partition leader", "leader", "");
 
     /// One of each kind.
     private static final List<NemesisEvent> EVENTS =

@@ -21,6 +21,8 @@ import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.checker.progress.Progress;
+import dev.ordeal.checker.reach.Goal;
+import dev.ordeal.checker.reach.Probing;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +39,9 @@ final class IncidentReviewTest {
 
     IncidentReviewTest() {
         log.nemesis(new PhaseEntered(0, RunPhase.LOAD));
+        log.nemesis(
+                new Goal(List.of(), Goal.Answers.TO_OWN_REQUESTS, SECOND, false, Probing.NONE)
+                        .toEvent(0));
     }
 
     private void succeed(double second, String f, Result argument, Result result) {

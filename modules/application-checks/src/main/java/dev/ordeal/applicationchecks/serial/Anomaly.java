@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// A result of a pair that no serial order has. It is identified by its [#site].
 ///
 /// @param pair as the user names it: `close + rename`, or `interrupted pay`
-/// @param variant [Variant#NONE] in the files of 0.3.0
+/// @param variant [Variant#NONE] if it was not recorded
 /// @param field the path of the first of the rows
 /// @param isConfirmed whether the history has it on several keys, after late work, with enough references and controls
 /// @param keys the episodes that show it
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// @param operations the indexes of that episode's pair, and of the last read of the field
 /// @param headings of the columns: the serial results, and what happened
 /// @param rows the fields that differ
-/// @param contradiction null in the files of 0.3.0
+/// @param contradiction null if it was not recorded
 public record Anomaly(
         String pair,
         Variant variant,

@@ -179,7 +179,7 @@ final class KeyHistoryReader {
                 long nanos = operation.invokedNanos();
                 boolean isRecoveryProbe =
                         nanos >= episode.recoveryNanos() && nanos < episode.afterNanos();
-                // The plans of 0.3.0 also read the stubs that change nothing.
+                // A plan may also read the stubs that change nothing.
                 if (nanos < episode.beginNanos()
                         || nanos > episode.endNanos()
                         || (isOfStub(operation) && !routesByRead.containsKey(operation.f()))) {

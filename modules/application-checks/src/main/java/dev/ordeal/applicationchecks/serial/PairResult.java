@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// @param accepted the anomalies that `accept` hides
 /// @param varying the fields that are wrong in a control, in which the requests do not overlap
 /// @param failedRetries the keys on which both the request and its retry failed and left the work undone, as while a lease is held. Such a
-///     key has matched if a [late retry][Purpose#LATE_RETRY] completed the work. Missing in the files of 0.5.0
+///     key has matched if a [late retry][Purpose#LATE_RETRY] completed the work
 public record PairResult(
         String pair,
         List<String> keys,

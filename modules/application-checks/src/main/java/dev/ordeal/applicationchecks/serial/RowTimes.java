@@ -51,7 +51,7 @@ final class RowTimes {
     /// For the columns with times, the written candidates that are none.
     private final Map<Column, Set<String>> exceptions = new HashMap<>();
 
-    /// The records of 0.4.0 have no clock. There, every candidate is a time.
+    /// Whether each read has recorded its clock. If not, every candidate is a time.
     private final boolean hasClock;
 
     /// @param reads the successful ones of a history, in order

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param spread the tables that this read has given ranges of ids, in the order of these ranges
 /// @param hidden the tables of which row-level security may hide rows from the reader
 /// @param partitions those of each partitioned table whose partitions have changed since the previous read
-/// @param clockMillis the time of day when it ended; null in the records of 0.4.0
+/// @param clockMillis the time of day when it ended; null if it was not recorded
 @Internal
 public record RowsRead(
         int number,

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 /// @param grid what was tried where; a cell that does not apply is missing
 /// @param bounds sentences on how far the search went
 /// @param curve the number of behaviours after each twentieth of the tries
-/// @param rows the summary of what was tested and what is left; empty on the pages of earlier releases, like `experiments`
+/// @param rows the summary of what was tested and what is left; empty if it was not recorded, like `experiments`
 public record SearchPage(
         Head head,
         List<Bug> bugs,
@@ -81,7 +81,7 @@ public record SearchPage(
 
     /// In how many tries each check came to a verdict, and each assertion was reached.
     ///
-    /// @param tries how many were counted: a search that an earlier release began has more
+    /// @param tries how many were counted: a resumed search may have more
     /// @param struck for each node and kind of fault, the tries in which that took effect
     /// @param warnings for each HTTP status that no fault explains, that of the first try with it
     public record Tested(
@@ -206,7 +206,7 @@ public record SearchPage(
         return json;
     }
 
-    /// Empty if the search has no summary, as those of earlier releases, or a damaged one.
+    /// Empty if the search has no summary, or a damaged one.
     public static Optional<SearchPage> read(Path directory) {
         try {
             return StoredJson.find(directory.resolve(SUMMARY), SearchPage.class);

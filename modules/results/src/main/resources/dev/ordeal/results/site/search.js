@@ -14,7 +14,7 @@
   byId("tiles").append(...[["Tries", total], ...Object.entries(head.tries), ["Behaviours", curve.at(-1)]].map(([name, n]) => el("div", {}, el("dt", {}, name), el("dd", {}, count(n)))));
   if (!head.ended) byId("tiles").after(el("p", { class: "notice" }, `The search had not ended at ${head.writtenAt.replace("T", " ")}. Reload the page to see more.`));
 
-  /** A record of an earlier release has no card, and a bug that was known has no record. */
+  /** A record may have no card, and a bug that was known has no record. */
   function drawBug(bug) {
     const { card } = bug, sentence = card ? card.sentence : bug.title;
     return el("div", { class: "case" },
