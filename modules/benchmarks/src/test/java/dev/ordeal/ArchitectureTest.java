@@ -211,7 +211,7 @@ final class ArchitectureTest {
                 .beFreeOfCycles()
                 // A stored id is a hash, so its migration derives it from today's violation.
                 .ignoreDependency(
-                        resideInAPackage("dev.ordeal.search.migration"),
+                        resideInAPackage("dev.ordeal.search.triage.migration"),
                         resideInAPackage("dev.ordeal.search.triage"))
                 // It runs the checks, and the manual imports it from the package of the types that
                 // the checks use.

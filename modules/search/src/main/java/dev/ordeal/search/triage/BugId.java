@@ -5,7 +5,7 @@ import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.results.night.Signature;
-import dev.ordeal.search.migration.BugIdMigration;
+import dev.ordeal.search.triage.migration.BugIdMigration;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import java.io.Serializable;

@@ -3,7 +3,7 @@ package dev.ordeal.search.triage;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
-import dev.ordeal.search.migration.BugIdMigration;
+import dev.ordeal.search.triage.migration.BugIdMigration;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.ArrayList;
 import java.util.Collection;

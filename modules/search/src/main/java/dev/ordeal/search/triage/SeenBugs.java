@@ -1,7 +1,7 @@
 package dev.ordeal.search.triage;
 
 import dev.ordeal.results.night.Signature;
-import dev.ordeal.search.migration.BugIdMigration;
+import dev.ordeal.search.triage.migration.BugIdMigration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

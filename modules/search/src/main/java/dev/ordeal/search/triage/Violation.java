@@ -5,7 +5,7 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.results.night.Signature;
-import dev.ordeal.search.migration.BugIdMigration;
+import dev.ordeal.search.triage.migration.BugIdMigration;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.ArrayList;
 import java.util.List;

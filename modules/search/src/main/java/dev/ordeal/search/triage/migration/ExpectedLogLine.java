@@ -1,4 +1,4 @@
-package dev.ordeal.search.migration;
+package dev.ordeal.search.triage.migration;
 
 import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.results.record.Secrets;

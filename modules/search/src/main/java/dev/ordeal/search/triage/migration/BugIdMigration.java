@@ -1,4 +1,4 @@
-package dev.ordeal.search.migration;
+package dev.ordeal.search.triage.migration;
 
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;

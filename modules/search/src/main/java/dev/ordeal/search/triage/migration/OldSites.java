@@ -1,4 +1,4 @@
-package dev.ordeal.search.migration;
+package dev.ordeal.search.triage.migration;
 
 import dev.ordeal.applicationchecks.serial.Partitions;
 import dev.ordeal.applicationchecks.serial.RowsRead;
