@@ -9,6 +9,8 @@ import java.util.List;
 
 /// When the faults of a run were in force.
 public final class FaultPeriods {
+    /// The time in which one fault was in force.
+    ///
     /// @param toNanos the end of the history if it was never lifted
     public record Period(FaultInjected fault, long toNanos) {
         public long fromNanos() {
