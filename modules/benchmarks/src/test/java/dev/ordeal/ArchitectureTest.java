@@ -173,8 +173,6 @@ final class ArchitectureTest {
     @Test
     void eachPackageIsNamedAfterItsModule() {
         assertThat(ALL)
-                // The manual shows `JsonApi` in this package.
-                .filteredOn(type -> !type.getPackageName().equals("dev.ordeal.systems.http"))
                 .allSatisfy(type ->
                         assertThat(type.getName())
                                 .startsWith("dev.ordeal." + module(type).replace("-", "") + "."));

@@ -1,6 +1,8 @@
 package dev.ordeal.descriptions.operations;
 
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.descriptions.http.Endpoint;
+import dev.ordeal.descriptions.http.HttpSession;
 import dev.ordeal.descriptions.sql.Jdbc;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
@@ -8,8 +10,6 @@ import dev.ordeal.nemesis.client.ReportingClient;
 import dev.ordeal.nemesis.client.ResponseLog;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.Address;
-import dev.ordeal.systems.http.Endpoint;
-import dev.ordeal.systems.http.HttpSession;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

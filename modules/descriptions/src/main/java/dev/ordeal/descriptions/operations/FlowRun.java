@@ -2,8 +2,8 @@ package dev.ordeal.descriptions.operations;
 
 import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.checker.history.ErrorKind;
+import dev.ordeal.descriptions.http.HttpSession;
 import dev.ordeal.nemesis.client.Completion;
-import dev.ordeal.systems.http.HttpSession;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

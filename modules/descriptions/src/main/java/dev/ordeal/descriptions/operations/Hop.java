@@ -1,7 +1,7 @@
 package dev.ordeal.descriptions.operations;
 
-import dev.ordeal.systems.http.HttpSession;
-import dev.ordeal.systems.http.Payload;
+import dev.ordeal.descriptions.http.HttpSession;
+import dev.ordeal.descriptions.http.Payload;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;

@@ -7,13 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.checker.events.HttpOutcomes;
 import dev.ordeal.checker.history.ErrorKind;
+import dev.ordeal.descriptions.http.HttpSession;
+import dev.ordeal.descriptions.http.Payload;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.ResponseLog;
-import dev.ordeal.systems.http.HttpSession;
-import dev.ordeal.systems.http.JsonApi;
-import dev.ordeal.systems.http.Payload;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -271,7 +272,8 @@ public record HttpCall(
         if (!credentials.isEmpty()) {
             filled.put(
                     "Authorization",
-                    "Basic " + JsonApi.base64(variables.fill(credentials, Variables::text)));
+                    "Basic "
+                            + Variables.encodeBase64(variables.fill(credentials, Variables::text)));
         }
         filled.putIfAbsent("Accept-Encoding", "identity");
         Payload payload = body.fill(variables, filled);
@@ -316,7 +318,8 @@ public record HttpCall(
         }
         return Completion.saw(
                 reading.isBase64 && result.isTextual()
-                        ? JsonApi.text(result)
+                        ? new String(
+                                Base64.getDecoder().decode(result.asText()), StandardCharsets.UTF_8)
                         : EXACT_JSON.convertValue(result, Object.class));
     }
 

@@ -2,8 +2,8 @@ package dev.ordeal.descriptions.operations;
 
 import static dev.ordeal.checker.io.Json.EXACT_JSON;
 
-import dev.ordeal.systems.http.CookieJar;
-import dev.ordeal.systems.http.HttpSession;
+import dev.ordeal.descriptions.http.CookieJar;
+import dev.ordeal.descriptions.http.HttpSession;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.ordeal.systems.http.HttpSession;
+import dev.ordeal.descriptions.http.HttpSession;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package dev.ordeal.descriptions.operations;
 
+import dev.ordeal.descriptions.http.Endpoint;
 import dev.ordeal.nemesis.system.Address;
-import dev.ordeal.systems.http.Endpoint;
 import java.io.IOException;
 import java.util.Optional;
 

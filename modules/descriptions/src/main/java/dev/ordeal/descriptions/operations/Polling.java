@@ -1,8 +1,8 @@
 package dev.ordeal.descriptions.operations;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.descriptions.http.HttpSession;
 import dev.ordeal.nemesis.client.Completion;
-import dev.ordeal.systems.http.HttpSession;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -2,9 +2,9 @@ package dev.ordeal.descriptions.operations;
 
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.descriptions.http.HttpSession;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.ResponseLog;
-import dev.ordeal.systems.http.HttpSession;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.ordeal.systems.http.BodyText;
-import dev.ordeal.systems.http.Multipart;
-import dev.ordeal.systems.http.Payload;
+import dev.ordeal.descriptions.http.BodyText;
+import dev.ordeal.descriptions.http.Multipart;
+import dev.ordeal.descriptions.http.Payload;
 import java.net.ConnectException;
 import java.nio.charset.Charset;
 import java.util.List;

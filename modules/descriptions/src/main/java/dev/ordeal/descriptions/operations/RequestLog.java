@@ -1,8 +1,8 @@
 package dev.ordeal.descriptions.operations;
 
+import dev.ordeal.descriptions.http.HttpSession;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Transcript;
-import dev.ordeal.systems.http.HttpSession;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 

@@ -1,6 +1,6 @@
 package dev.ordeal.descriptions.operations;
 
-import dev.ordeal.systems.http.CookieJar;
+import dev.ordeal.descriptions.http.CookieJar;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

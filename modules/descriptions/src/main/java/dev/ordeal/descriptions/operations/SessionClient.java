@@ -1,10 +1,10 @@
 package dev.ordeal.descriptions.operations;
 
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.descriptions.http.HttpSession;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.ResponseLog;
-import dev.ordeal.systems.http.HttpSession;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;

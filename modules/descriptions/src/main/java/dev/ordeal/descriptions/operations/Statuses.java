@@ -1,7 +1,7 @@
 package dev.ordeal.descriptions.operations;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.systems.http.HttpSession;
+import dev.ordeal.descriptions.http.HttpSession;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

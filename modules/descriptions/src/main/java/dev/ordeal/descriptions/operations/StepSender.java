@@ -2,10 +2,10 @@ package dev.ordeal.descriptions.operations;
 
 import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.checker.history.ErrorKind;
+import dev.ordeal.descriptions.http.Endpoint;
+import dev.ordeal.descriptions.http.HttpSession;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.ResponseLog;
-import dev.ordeal.systems.http.Endpoint;
-import dev.ordeal.systems.http.HttpSession;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;

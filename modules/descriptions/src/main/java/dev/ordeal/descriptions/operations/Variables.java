@@ -10,7 +10,8 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.TestedSystem;
-import dev.ordeal.systems.http.JsonApi;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -161,7 +162,7 @@ public final class Variables {
             return value;
         }
         return placeholder.group("form").equals("base64")
-                ? JsonApi.base64(text(value))
+                ? encodeBase64(text(value))
                 : number(text(value));
     }
 
@@ -186,5 +187,9 @@ public final class Variables {
                         : json.toString();
             }
         };
+    }
+
+    static String encodeBase64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.descriptions.yaml;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.descriptions.http.BodyText;
 import dev.ordeal.descriptions.operations.BuiltIn;
 import dev.ordeal.descriptions.operations.Call;
 import dev.ordeal.descriptions.operations.HttpCall;
@@ -9,7 +10,6 @@ import dev.ordeal.descriptions.operations.SqlCall;
 import dev.ordeal.descriptions.operations.Statuses;
 import dev.ordeal.descriptions.operations.Variables;
 import dev.ordeal.nemesis.client.Operation;
-import dev.ordeal.systems.http.BodyText;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.ordeal.descriptions.yaml;
 
+import dev.ordeal.descriptions.http.Endpoint;
 import dev.ordeal.descriptions.operations.OwnServices;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Address;
@@ -8,7 +9,6 @@ import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
-import dev.ordeal.systems.http.Endpoint;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -4,6 +4,7 @@ import static dev.ordeal.checker.io.Json.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.descriptions.http.HttpSession;
 import dev.ordeal.descriptions.yaml.StepText.Reader;
 import dev.ordeal.nemesis.Closest;
 import dev.ordeal.nemesis.fault.Faults;
@@ -12,7 +13,6 @@ import dev.ordeal.nemesis.system.FaultStep;
 import dev.ordeal.nemesis.system.FaultStep.Role;
 import dev.ordeal.nemesis.system.FaultStep.Verb;
 import dev.ordeal.nemesis.system.StepScope;
-import dev.ordeal.systems.http.HttpSession;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.ordeal.descriptions.yaml;
 
+import dev.ordeal.descriptions.http.HttpSession;
 import dev.ordeal.descriptions.operations.HttpCall;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
@@ -8,7 +9,6 @@ import dev.ordeal.nemesis.system.FormsCluster;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.nemesis.system.TestedSystem;
-import dev.ordeal.systems.http.HttpSession;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

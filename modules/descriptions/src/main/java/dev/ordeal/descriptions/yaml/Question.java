@@ -1,9 +1,9 @@
 package dev.ordeal.descriptions.yaml;
 
+import dev.ordeal.descriptions.http.Http;
+import dev.ordeal.descriptions.http.Tls;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Shell;
-import dev.ordeal.systems.http.Http;
-import dev.ordeal.systems.http.Tls;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.ordeal.descriptions.yaml;
 
+import dev.ordeal.descriptions.http.Endpoint;
+import dev.ordeal.descriptions.http.Tls;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.TestedSystem;
-import dev.ordeal.systems.http.Endpoint;
-import dev.ordeal.systems.http.Tls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

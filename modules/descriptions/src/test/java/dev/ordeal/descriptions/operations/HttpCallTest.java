@@ -3,11 +3,11 @@ package dev.ordeal.descriptions.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.descriptions.ScriptedServer;
+import dev.ordeal.descriptions.http.Endpoint;
 import dev.ordeal.descriptions.operations.Statuses.Meaning;
 import dev.ordeal.descriptions.operations.Statuses.Rule;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
-import dev.ordeal.systems.http.Endpoint;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

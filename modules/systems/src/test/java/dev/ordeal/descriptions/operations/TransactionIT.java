@@ -3,11 +3,11 @@ package dev.ordeal.descriptions.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.descriptions.fetch.Needed;
+import dev.ordeal.descriptions.http.Endpoint;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.process.ProcessCluster;
 import dev.ordeal.systems.RunningSystem;
-import dev.ordeal.systems.http.Endpoint;
 import dev.ordeal.systems.mariadb.MariaDb;
 import dev.ordeal.systems.postgres.Postgres;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.ordeal.systems.http;
+package dev.ordeal.descriptions.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

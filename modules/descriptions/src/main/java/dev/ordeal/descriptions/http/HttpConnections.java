@@ -1,4 +1,4 @@
-package dev.ordeal.systems.http;
+package dev.ordeal.descriptions.http;
 
 import dev.ordeal.nemesis.virtual.ProcessLocal;
 import java.io.IOException;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// Sends requests that belong to no session, and keeps their connections for the next ones.
-final class HttpConnections {
+public final class HttpConnections {
     private static final ProcessLocal<HttpConnections> SHARED =
             new ProcessLocal<>(HttpConnections::new);
 
@@ -28,7 +28,7 @@ final class HttpConnections {
     private final List<Idle> idle = new ArrayList<>();
 
     /// Sends a request, and reads the head of its response. The caller must [#finish] or close that.
-    static HttpConnection.Response ask(
+    public static HttpConnection.Response ask(
             Endpoint server,
             String method,
             String path,
@@ -49,7 +49,7 @@ final class HttpConnections {
     }
 
     /// Reads the whole body of a response, and keeps its connection if the server allows that.
-    static byte[] finish(HttpConnection.Response response) throws IOException {
+    public static byte[] finish(HttpConnection.Response response) throws IOException {
         try {
             byte[] body = response.readAllBytes();
             if (response.isLast) {

@@ -1,4 +1,4 @@
-package dev.ordeal.systems.http;
+package dev.ordeal.descriptions.http;
 
 import dev.ordeal.nemesis.system.Address;
 import java.io.IOException;

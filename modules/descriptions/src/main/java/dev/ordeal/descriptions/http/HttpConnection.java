@@ -1,4 +1,4 @@
-package dev.ordeal.systems.http;
+package dev.ordeal.descriptions.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -34,7 +34,7 @@ import org.apache.hc.core5.http.message.MessageSupport;
 
 /// A connection to a server of HTTP/1.1 that carries one request at a time, on the caller's thread. The JDK's client hands each
 /// request from thread to thread, which takes a sixth of a run of etcd in virtual time.
-final class HttpConnection implements AutoCloseable {
+public final class HttpConnection implements AutoCloseable {
     private static final int BUFFER_BYTES = 8192;
 
     final Endpoint server;
@@ -135,8 +135,8 @@ final class HttpConnection implements AutoCloseable {
     }
 
     /// The status of a response, and its body. Closing it closes the connection.
-    final class Response extends FilterInputStream {
-        final int status;
+    public final class Response extends FilterInputStream {
+        public final int status;
         final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         final List<String> setCookies;
 

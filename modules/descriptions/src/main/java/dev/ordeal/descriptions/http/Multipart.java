@@ -1,4 +1,4 @@
-package dev.ordeal.systems.http;
+package dev.ordeal.descriptions.http;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
