@@ -28,32 +28,7 @@ public final class NewJvm {
     public static String ordeal(
             Path directory, Map<String, String> variables, List<String> arguments)
             throws IOException, InterruptedException {
-        return run(directory, variables, ORDEAL_JAR.toString(), Main.class, arguments);
-    }
-
-    /// Runs a class of the tests, with one more jar.
-    static String withJar(Path jar, Path directory, Class<?> main, String... arguments)
-            throws IOException, InterruptedException {
-        String usual = System.getProperty("java.class.path");
-        String tests = System.getProperty("surefire.test.class.path", usual);
-        return run(directory, Map.of(), tests + File.pathSeparator + jar, main, List.of(arguments));
-    }
-
-    private static String run(
-            Path directory,
-            Map<String, String> variables,
-            String classPath,
-            Class<?> main,
-            List<String> arguments)
-            throws IOException, InterruptedException {
-        return outputOf(start(directory, variables, classPath, main, arguments));
-    }
-
-    /// Starts a command of a user, for a test that interrupts it.
-    public static Process start(
-            Path directory, Map<String, String> variables, List<String> arguments)
-            throws IOException {
-        return start(directory, variables, ORDEAL_JAR.toString(), Main.class, arguments);
+        return outputOf(start(directory, variables, arguments));
     }
 
     /// Runs a command of a user, and sends it SIGTERM when it has printed a line with this pattern.
@@ -79,19 +54,15 @@ public final class NewJvm {
         return new String(printed, UTF_8) + "exit code " + process.waitFor();
     }
 
-    private static Process start(
-            Path directory,
-            Map<String, String> variables,
-            String classPath,
-            Class<?> main,
-            List<String> arguments)
+    /// Starts a command of a user, for a test that interrupts it.
+    public static Process start(Path directory, Map<String, String> variables, List<String> arguments)
             throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         command.add("-Dlogback.configurationFile=logback-ordeal.xml");
         command.add("-Dslf4j.internal.verbosity=ERROR");
-        command.addAll(List.of("-cp", classPath, main.getName()));
+        command.addAll(List.of("-cp", ORDEAL_JAR.toString(), Main.class.getName()));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(variables);

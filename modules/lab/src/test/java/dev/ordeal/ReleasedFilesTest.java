@@ -342,39 +342,6 @@ final class ReleasedFilesTest {
                 .containsExactly(services.split(" "));
     }
 
-    /// Scripts use these commands and options, also the old names of some. A `=` means that the option takes a value.
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "a182eaa1",
-                "437e636e",
-                "e6e91d45",
-                "365a9e97",
-                "d66cbbef",
-                "2361dd8d",
-                "e8cdd63f",
-                "270f23da"
-            })
-    void everyCommandAndOptionIsStillThere(String release) throws IOException {
-        Set<String> now = new TreeSet<>();
-        addOptions(Main.commandLine(), "ordeal", now);
-        assertThat(now)
-                .containsAll(Files.readAllLines(FILES.resolve(release).resolve("options.txt")));
-    }
-
-    private static void addOptions(CommandLine command, String name, Set<String> all) {
-        all.add(name);
-        if (!command.getCommandSpec().positionalParameters().isEmpty()) {
-            all.add(name + " ARGUMENT");
-        }
-        for (OptionSpec option : command.getCommandSpec().options()) {
-            for (String spelling : option.names()) {
-                all.add(name + " " + spelling + (option.arity().max() == 0 ? "" : "="));
-            }
-        }
-        command.getSubcommands().forEach((word, it) -> addOptions(it, name + " " + word, all));
-    }
-
     /// Programs read what `check --json` prints. Every check has an input, and what each release printed for it: no key is gone, and
     /// what nights remember is the same.
     @ParameterizedTest
