@@ -90,7 +90,7 @@ start() {
   # it would take half of a short one.
   tuning='-XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=20000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=600000'
   case "${1:-} ${2:-}" in
-    'sim '* | 'shrink '* | 'nightly '* | 'planted-bugs '* | 'scoreboard '* | 'bench sim')
+    'sim '* | 'shrink '* | 'nightly '* | 'planted-bugs '* | 'bench sim')
       tuning='-XX:+UseParallelGC -XX:InlineSmallCode=1000 -XX:LoopUnrollLimit=20' ;;
   esac
   # A run in virtual time happens in another JVM. This one only plans it and judges a short history, which the second compiler never repays.

@@ -133,7 +133,7 @@ enum HelpLayout {
                 + last;
     }
 
-    /// An option of `run` without the variants of faults, and without the cluster `one-jvm`.
+    /// An option of `run` without the variants of faults, and without the clusters for JVMs.
     private static OptionSpec brief(OptionSpec option) {
         String[] lines = option.description();
         return switch (option.longestName()) {
@@ -148,7 +148,7 @@ enum HelpLayout {
                     option.toBuilder()
                             .description(
                                     Stream.of(lines)
-                                            .filter(line -> !line.startsWith(Clusters.ONE_JVM))
+                                            .filter(line -> !line.matches("(one-)?jvms?: .*"))
                                             .toArray(String[]::new))
                             .build();
             default -> option;

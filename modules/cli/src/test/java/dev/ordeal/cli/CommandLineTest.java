@@ -166,7 +166,7 @@ final class CommandLineTest {
                 arguments("replay pom.xml", "pom.xml: this is not a plan: line 1: "),
                 arguments("shrink", "name either a run (or its plan.json), or --seed N"),
                 arguments("shrink . --seed 1", "name either a run (or its plan.json), or --seed N"),
-                arguments("shrink --seed 1 --runs 0", "--tries must be 1 or more, not 0"),
+                arguments("shrink --seed 1 --tries 0", "--tries must be 1 or more, not 0"),
                 arguments("timing nowhere", "there is no run directory nowhere"),
                 arguments("timing . --width 39", "--width must be 40 or more, not 39"),
                 arguments("timing . --from soon", "'soon' is not a duration"),

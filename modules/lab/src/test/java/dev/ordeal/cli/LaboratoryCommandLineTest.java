@@ -206,7 +206,7 @@ final class LaboratoryCommandLineTest {
     @Test
     void scoreboardFailsEarlyIfItCannotBeSaved() throws IOException {
         Path file = Files.createFile(folder.resolve("file"));
-        assertThat(ordeal("scoreboard", "--results", file.toString())).isEqualTo(255);
+        assertThat(ordeal("planted-bugs", "--results", file.toString())).isEqualTo(255);
         assertThat(out.toString()).isEmpty();
         assertThat(err.toString().lines())
                 .singleElement()
@@ -220,7 +220,7 @@ final class LaboratoryCommandLineTest {
         String named = "none,slow-back-up";
         assertThat(
                         ordeal(
-                                "scoreboard",
+                                "planted-bugs",
                                 "--bugs",
                                 named,
                                 "--budget",

@@ -39,7 +39,6 @@ import picocli.CommandLine.Spec;
 /// `./ordeal real-bugs`: searches for real bugs in released versions of other systems.
 @Command(
         name = "real-bugs",
-        aliases = "board",
         description = {
             "Searches for real bugs in released versions of other systems.",
             "For each bug it tests a version or mode that has the bug until it finds a violation, and then one that does not have it, where it must find none.",

@@ -271,6 +271,8 @@ public final class RunCommand extends OrdealCommand {
                 "sim: a deterministic simulation of a system that is written for it, as ordeal-raft is. A seed repeats the run byte for byte.",
                 "simulation, or virtual: a deterministic simulation of unmodified programs (Linux).",
                 "one-jvm: the same for Java programs, all in one JVM. It is faster, but only emulates processes.",
+                "jvms: like virtual, but all nodes are at 127.0.0.1, each with its own ports.",
+                "jvm: jvms if this machine supports it, otherwise one-jvm.",
                 "auto: whichever of the first three can inject most of the requested faults on this machine."
             })
     private String cluster = RunDefaults.CLUSTER.toString();

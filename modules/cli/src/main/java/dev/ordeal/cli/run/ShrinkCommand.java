@@ -109,23 +109,13 @@ public final class ShrinkCommand extends OrdealCommand {
             names = "--tries",
             paramLabel = "N",
             description = "The maximum number of runs. Default: ${DEFAULT-VALUE}.")
-    private int runs = 5000;
+    private int tries = 5000;
 
     @Option(
             names = "--budget",
             paramLabel = "DURATION",
             description = "The time limit. Default: 2m for --cluster sim, otherwise 10m.")
-    private @Nullable Duration within;
-
-    @Option(names = "--runs", hidden = true)
-    void setTriesByOldName(int count) {
-        runs = count;
-    }
-
-    @Option(names = "--within", hidden = true)
-    void setBudgetByOldName(Duration limit) {
-        within = limit;
-    }
+    private @Nullable Duration budget;
 
     @Mixin private RuleOptions rules;
     @Mixin private ResultsOption results;
@@ -151,7 +141,7 @@ public final class ShrinkCommand extends OrdealCommand {
         Scenario scenario = inJvm ? given : given.on(ClusterKind.SIM);
 
         BestPlan best = new BestPlan(results.folder(), out());
-        Duration limit = Objects.requireNonNullElse(within, inJvm ? WITH_PROGRAMS : SIMULATED);
+        Duration limit = Objects.requireNonNullElse(budget, inJvm ? WITH_PROGRAMS : SIMULATED);
         long startedNanos = System.nanoTime();
         Optional<Shrunk> shrunk;
         try {
@@ -197,8 +187,8 @@ public final class ShrinkCommand extends OrdealCommand {
         return new RealShrinking(
                         given,
                         results.folder(),
-                        runs,
-                        Objects.requireNonNullElse(within, WITH_PROGRAMS),
+                        tries,
+                        Objects.requireNonNullElse(budget, WITH_PROGRAMS),
                         out())
                 .carryOut(bug);
     }
@@ -207,7 +197,7 @@ public final class ShrinkCommand extends OrdealCommand {
         if ((plan == null) == (seed == null)) {
             throw new WrongArgument("name either a run (or its plan.json), or --seed N");
         }
-        WrongArgument.when(runs < 1, "--tries must be 1 or more, not %s", runs);
+        WrongArgument.when(tries < 1, "--tries must be 1 or more, not %s", tries);
         if (plan != null) {
             return Plans.given(plan, plugins);
         }
@@ -235,7 +225,7 @@ public final class ShrinkCommand extends OrdealCommand {
                         }
                     };
             return new Triage(results.folder(), cancellation)
-                    .shrinking(runs, limit)
+                    .shrinking(tries, limit)
                     .watchedBy(printer)
                     .shrink(scenario, null);
         }

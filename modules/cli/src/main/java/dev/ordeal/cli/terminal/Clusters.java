@@ -13,6 +13,9 @@ public final class Clusters extends Choices {
     /// All nodes in one JVM, also where they could be processes.
     public static final String ONE_JVM = "one-jvm";
 
+    /// A JVM for each node where the machine can simulate processes, and otherwise [#ONE_JVM].
+    private static final String JVM = "jvm";
+
     Clusters() {
         super(() ->
                 Stream.concat(Stream.of(AUTO, ClusterKind.SIMULATION), names(ClusterKind.values()))
@@ -20,12 +23,12 @@ public final class Clusters extends Choices {
     }
 
     private static Stream<String> names(ClusterKind... kinds) {
-        return Stream.of(kinds).filter(kind -> kind != ClusterKind.JVMS).map(ClusterKind::word);
+        return Stream.of(kinds)
+                .flatMap(kind -> kind == ClusterKind.JVM ? Stream.of(ONE_JVM, JVM) : Stream.of(kind.word()));
     }
 
     /// The kind that a word means on this machine. For `jvm`, nodes are real processes where they can be: one JVM only imitates them.
     public static ClusterKind kind(String typed, ClusterKind... possible) {
-        // The stored names, jvm and jvms, work too, but are not offered.
         if (ClusterKind.named(typed).filter(List.of(possible)::contains).isEmpty()) {
             new Choices(() -> names(possible).toList()).require("cluster", typed);
         }

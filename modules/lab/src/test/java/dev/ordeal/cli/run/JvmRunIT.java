@@ -171,7 +171,7 @@ final class JvmRunIT {
                         ordeal(
                                 "shrink",
                                 folder.resolve("results/latest").toString(),
-                                "--runs",
+                                "--tries",
                                 "5",
                                 "--results",
                                 folder.resolve("shrunk").toString()))

@@ -32,7 +32,7 @@ final class RegressionIT {
                 1,
                 "run register --system DIR/store/ordeal.yaml --cluster virtual --faults partition --time 5s --rate 15 --keys 1 --seeds 1..20"
                         + RULES);
-        ordeal(1, "shrink DIR/results/latest --runs 4");
+        ordeal(1, "shrink DIR/results/latest --tries 4");
         assertThat(ordeal(0, "keep DIR/results/latest DIR/store/regressions/bug.json"))
                 .contains("linearizable");
         shell(

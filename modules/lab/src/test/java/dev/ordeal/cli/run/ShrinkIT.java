@@ -93,7 +93,7 @@ final class ShrinkIT {
         assertThat(folder.resolve("results")).isDirectoryNotContaining("glob:**/shrinking-*");
 
         Files.writeString(folder.resolve("node.sh"), NODE.replace("panic:", ""));
-        assertThat(ordeal("shrink --runs 1 " + latest().path())).as("%s", out).isZero();
+        assertThat(ordeal("shrink --tries 1 " + latest().path())).as("%s", out).isZero();
         assertThat(out.toString()).contains("the violation did not show in 1 try");
     }
 }

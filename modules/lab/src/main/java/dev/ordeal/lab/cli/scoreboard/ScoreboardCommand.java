@@ -45,7 +45,6 @@ import picocli.CommandLine.Spec;
 /// `./ordeal planted-bugs`: measures which planted bugs Ordeal finds, and how fast.
 @Command(
         name = "planted-bugs",
-        aliases = "scoreboard",
         description = {
             "Searches for each planted bug until it is found or --budget runs out.",
             "It also tests the correct service and its slow variants for that time, and must find no violation.",
