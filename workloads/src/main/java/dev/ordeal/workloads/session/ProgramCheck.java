@@ -42,14 +42,9 @@ record ProgramCheck(CheckProgram program, Path history, ProgramWait time) implem
     public Finding check(RunRecord record, Bounds bounds) {
         Duration limit = bounds.time();
         try {
-            Shell.Exit exit = run(history, limit);
-            String log = log(exit, "");
-            Optional<Finding> finding = answer(exit, record.history());
-            if (finding.isPresent()) {
-                return finding.get();
-            }
-            return onOldForm(exit, record.history(), limit)
-                    .orElseGet(() -> undecided(crash(exit) + log));
+            Shell.Exit exit = run(limit);
+            String log = log(exit);
+ return answer(exit, record.history()).orElseGet(() -> undecided(crash(exit) + log));
         } catch (TimeoutException e) {
             return undecided("took longer than " + limit.toSeconds() + " s");
         } catch (IOException e) {
@@ -60,11 +55,11 @@ record ProgramCheck(CheckProgram program, Path history, ProgramWait time) implem
         }
     }
 
-    private Shell.Exit run(Path file, Duration limit)
+    private Shell.Exit run(Duration limit)
             throws IOException, InterruptedException, TimeoutException {
         String[] command = program.command().toArray(String[]::new);
         ProcessBuilder builder = new ProcessBuilder(command).directory(program.folder().toFile());
-        builder.command().add(file.toAbsolutePath().toString());
+        builder.command().add(history.toAbsolutePath().toString());
         builder.redirectInput(new File("/dev/null"));
         CheckIsolation.apply(program, builder);
         try (ChildProcesses children = ChildProcesses.open()) {
@@ -99,49 +94,6 @@ record ProgramCheck(CheckProgram program, Path history, ProgramWait time) implem
                 : Optional.empty();
     }
 
-    /// Runs a program that has crashed once more, on the old form of the history. Empty if there is no such form, or it crashes again.
-    private Optional<Finding> onOldForm(Shell.Exit crashed, History operations, Duration limit)
-            throws IOException, InterruptedException, TimeoutException {
-        CheckProgram.OldForm form = program.oldForm();
-        if (form == null) {
-            return Optional.empty();
-        }
-        try (OldFormHistory old = OldFormHistory.write(history, form)) {
-            if (!old.differs()) {
-                return Optional.empty();
-            }
-            Shell.Exit exit = run(old.path(), limit);
-            String unused = log(exit, ".old-form");
-            return answer(exit, operations).map(finding -> withNote(finding, crashed, form));
-        }
-    }
-
-    /// A check that expects objects may find nothing to complain about in texts, so it passes only if nothing suggests that it is one.
-    private Finding withNote(Finding finding, Shell.Exit crashed, CheckProgram.OldForm form) {
-        Verdict verdict = finding.verdict();
-        String sentence =
-                "%s (note: the check was run again with the client's objects as JSON texts, as releases up to e6e91d45 wrote them, because it %s)"
-                        .formatted(verdict.sentence(), crash(crashed));
-        if (!(verdict instanceof Verdict.Valid)) {
-            return finding.withSentence(sentence);
-        }
-        if (mayBeViolation(crashed)) {
-            return undecided(crash(crashed));
-        }
-        return form.newerKeys().isEmpty()
-                ? finding(new Verdict.Valid(sentence))
-                : undecided(
-                        "%s; it passes with the client's objects as JSON texts, as releases up to e6e91d45 wrote them, but the description is newer (it has %s): make the check read objects"
-                                .formatted(crash(crashed), String.join(", ", form.newerKeys())));
-    }
-
-    /// Whether it may have reported a violation, with only a warning on standard error.
-    private static boolean mayBeViolation(Shell.Exit exit) {
-        return exit.code() == 1
-                && !exit.output().isBlank()
-                && exit.errors().lines().noneMatch(CAUSE.asPredicate());
-    }
-
     private static String crash(Shell.Exit exit) {
         String rule =
                 exit.code() == 1 && !exit.output().isBlank()
@@ -162,8 +114,8 @@ record ProgramCheck(CheckProgram program, Path history, ProgramWait time) implem
     }
 
     /// Keeps what the program has printed, and returns the words that say where.
-    private String log(Shell.Exit exit, String suffix) {
-        Path file = history.resolveSibling("check-" + name() + suffix + ".log");
+    private String log(Shell.Exit exit) {
+        Path file = history.resolveSibling("check-" + name() + ".log");
         try {
             Files.write(file, (exit.output() + exit.errors()).getBytes(StandardCharsets.UTF_8));
             return " (see " + file + ")";

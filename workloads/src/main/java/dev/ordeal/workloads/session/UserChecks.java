@@ -63,7 +63,6 @@ public record UserChecks(
             List<String> command,
             String folder,
             String mark,
-            CheckProgram.@Nullable OldForm oldForm,
             @Nullable Boolean waits,
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Integer> stackPorts) {
         static Stored of(CheckProgram program) {
@@ -74,7 +73,6 @@ public record UserChecks(
                     program.command(),
                     folder,
                     mark,
-                    program.oldForm(),
                     program.waits(),
                     program.stackPorts());
         }
@@ -90,7 +88,7 @@ public record UserChecks(
             if (UserMark.of(text(name, command, folder)).equals(mark)) {
                 CheckProgram program =
                         new CheckProgram(
-                                name, command, Path.of(folder), oldForm, waits, stackPorts);
+                                name, command, Path.of(folder), waits, stackPorts);
                 return new ProgramCheck(
                         program,
                         history,

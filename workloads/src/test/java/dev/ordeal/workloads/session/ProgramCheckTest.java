@@ -2,6 +2,8 @@ package dev.ordeal.workloads.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.applicationchecks.declared.EarlierResult;
 import dev.ordeal.applicationchecks.declared.LateWork;
 import dev.ordeal.checker.Check;
@@ -53,7 +55,7 @@ final class ProgramCheckTest {
     }
 
     private CheckProgram program(String script) {
-        return new CheckProgram("stock", List.of("sh", "-c", script, "sh"), folder);
+        return new CheckProgram("stock", List.of("sh", "-c", script, "sh"), folder, null, null);
     }
 
     private void store(List<CheckProgram> programs) {
@@ -140,7 +142,7 @@ final class ProgramCheckTest {
 
     @Test
     void aProgramThatIsNotThereDecidesNothing() {
-        CheckProgram program = new CheckProgram("stock", List.of("no-such-program"), folder);
+        CheckProgram program = new CheckProgram("stock", List.of("no-such-program"), folder, null, null);
         Verdict verdict = judged(withoutPatience(program), LONG);
         assertThat(verdict).isInstanceOf(Verdict.Undecided.class);
         assertThat(verdict.sentence()).contains("stock (no-such-program)");
@@ -295,8 +297,7 @@ final class ProgramCheckTest {
                         "stock",
                         program("cat found; test ! -s found").command(),
                         folder,
-                        null,
-                        waits);
+                        waits, null);
         ProgramWait time = new ProgramWait(program, Duration.ofMinutes(2), earlier, decidesByWords);
         return new ProgramCheck(program, run.history(), time).check(record, Bounds.defaults());
     }
@@ -322,68 +323,20 @@ final class ProgramCheckTest {
         assertThat(log).content().contains("at check.js:3");
     }
 
-    /// Judges with a check that crashes on an object in an answer, and otherwise goes on with this script.
-    private Verdict judgedInOldForm(
-            String crash, String script, List<String> described, List<String> newerKeys)
-            throws IOException {
-        Files.writeString(
-                run.history(),
-                """
-                {"type":"invoke","f":"buy","value":{"n":1}}
-                {"type":"ok","f":"buy","value":[{"piece":7},"8"]}
-                """);
-        List<String> command =
-                program("if grep -qF '[{' $1; then %s; exit 1; fi; %s".formatted(crash, script))
-                        .command();
-        store(
-                List.of(
-                        new CheckProgram(
-                                "stock",
-                                command,
-                                folder,
-                                new CheckProgram.OldForm(described, newerKeys))));
-        return judged(UserChecks.of(run).getFirst(), LONG);
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    echo fine          |     |          | valid
-                    echo fine          |     | services | undecided
-                    echo twice; exit 1 |     | services | violated
-                    echo none; exit 2  |     |          | undecided
-                    exit 3             |     |          | undecided
-                    echo twice; exit 1 | buy |          | undecided
-                    """)
-    void aCheckThatCrashesOnObjectsGetsThemAsTexts(
-            String script, String described, String newerKey, String label) throws IOException {
-        Verdict verdict =
-                judgedInOldForm(
-                        "echo TypeError >&2",
-                        script,
-                        Stream.ofNullable(described).toList(),
-                        Stream.ofNullable(newerKey).toList());
-
-        assertThat(verdict.label()).isEqualTo(label);
-        assertThat(verdict.sentence()).contains("crashed: it ended with exit code 1: TypeError");
-        assertThat(run.path()).isDirectoryNotContaining("glob:**/.history-*");
-    }
-
+    /// Up to 0.6.0, `checks.json` could ask for a second attempt on a history with strings in place of objects.
     @Test
-    void theOldFormChangesOnlyAnswersAndHidesNoViolationThatCameWithAWarning() throws IOException {
-        Verdict verdict =
-                judgedInOldForm(
-                        "echo sold twice; echo deprecated >&2", "cp $1 seen", List.of(), List.of());
+    void aStoredCheckThatCrashesIsRunOnceAndIsUndecided() throws IOException {
+        store(List.of(program("echo attempt >> attempts; echo TypeError >&2; exit 1")));
+        Path file = run.path().resolve("checks.json");
+        var checks = (ObjectNode) StoredJson.JSON.readTree(file.toFile());
+        checks.withObject("/programs/0/oldForm").putArray("newerKeys");
+        Files.writeString(file, checks.toString());
+
+        Verdict verdict = judged(UserChecks.of(run).getFirst(), LONG);
 
         assertThat(verdict).isInstanceOf(Verdict.Undecided.class);
-        assertThat(folder.resolve("seen"))
-                .hasContent(
-                        """
-                        {"type":"invoke","f":"buy","value":{"n":1}}
-                        {"type":"ok","f":"buy","value":["{\\"piece\\":7}","8"]}
-                        """);
+        assertThat(verdict.sentence()).contains("crashed: it ended with exit code 1: TypeError");
+        assertThat(folder.resolve("attempts")).hasContent("attempt");
     }
 
     @Test

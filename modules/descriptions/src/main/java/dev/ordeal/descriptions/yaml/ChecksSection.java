@@ -82,8 +82,7 @@ final class ChecksSection {
                         name,
                         Template.program(command),
                         here,
-                        OldChecks.form(file, load).orElse(null),
-                        waits));
+                        waits, /* stackPorts= */ null));
     }
 
     private void readDeclared(Section checks, String name, Set<String> routes) {

@@ -180,13 +180,7 @@ final class DescriptionTest {
                                 "stock",
                                 List.of("python3", "stock.py"),
                                 folder.toAbsolutePath(),
-                                new CheckProgram.OldForm(List.of(), List.of())));
-        Path newer =
-                file(
-                        GOOD
-                                + "checks: {stock: [a]}\noperations: {buy: {weight: 1}, list: {http: GET /}}\n");
-        assertThat(Description.read(newer).checks.programs.getFirst().oldForm())
-                .isEqualTo(new CheckProgram.OldForm(List.of("list"), List.of("operations")));
+                                /* waits= */ null, /* stackPorts= */ null));
         assertThat(problems(GOOD + "checks: {queue: [a], Stock: [a], record: [a], mine: b}\n"))
                 .containsExactly(
                         "ordeal.yaml:11: there is already a check named queue: rename yours",
