@@ -80,11 +80,6 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
         return !check.equals(Assumptions.NAME);
     }
 
-    /// Whether it says that the history is linearizable, or is not.
-    public boolean isAboutLinearizability() {
-        return check.startsWith(LinearizableCheck.PREFIX);
-    }
-
     /// Whether it has found only failures of nodes after which these kept running.
     boolean hasOnlyLoggedFailures() {
         return check.equals(NodeFailures.NAME)

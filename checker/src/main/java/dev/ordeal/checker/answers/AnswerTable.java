@@ -202,13 +202,6 @@ public final class AnswerTable {
         return OptionalLong.of(number);
     }
 
-    /// The [#candidates] as one text, for released code.
-    public String advice(Request request, @Nullable Object answer) {
-        return candidates(request, answer).stream()
-                .map(Advice::option)
-                .collect(Collectors.joining(", or "));
-    }
-
     /// The options that could explain an unclear answer.
     public List<Advice> candidates(Request request, @Nullable Object answer) {
         Meaning inside = new Wrapping(this, row, rules, request).open(answer);

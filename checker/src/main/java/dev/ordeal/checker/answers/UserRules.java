@@ -161,9 +161,4 @@ public final class UserRules {
                 parts(part).forEach((path, leaf) -> parts.put(name + "." + path, leaf)));
         return parts;
     }
-
-    /// Whether advice leaves the choice of a field to the user, as that of earlier releases could. Released code calls it.
-    public static boolean isVague(String advice) {
-        return advice.contains("FIELD");
-    }
 }

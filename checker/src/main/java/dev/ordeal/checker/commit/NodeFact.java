@@ -75,9 +75,4 @@ public record NodeFact(
     public boolean isLogLine() {
         return incarnation < 0;
     }
-
-    public boolean isConfiguration(NodeEvent.Configuration configuration) {
-        return new NodeFact(node, incarnation, index, term, what, configuration.nanos())
-                .equals(configuration(node, configuration));
-    }
 }

@@ -12,8 +12,6 @@ import dev.ordeal.checker.history.OperationNames;
 import dev.ordeal.checker.history.Reply;
 import dev.ordeal.checker.history.RequestFields;
 import dev.ordeal.checker.history.Result;
-import dev.ordeal.checker.history.Said;
-import dev.ordeal.checker.history.StatusFields;
 import dev.ordeal.checker.history.Vocabulary;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -89,7 +87,6 @@ final class Operations {
     static final List<String> ROLES = List.of(F, KEY, VALUE + "|" + INPUT, OUTPUT, EXPECTED, NEW);
 
     private final FieldNames fieldNames = new FieldNames();
-    private final StatusFields status = new StatusFields();
     private final OperationNames names;
     private final Vocabulary vocabulary;
     private final Map<String, UserRules> rules;
@@ -266,14 +263,14 @@ final class Operations {
                 parts.whole(
                         (name, field) ->
                                 !Fields.matches(name, Envelope.WORDS + "|" + OUTPUT)
-                                        && !status.knows(name, field),
+                                        && !Fields.isStatus(name, field),
                         this::spelling);
         return new Request(f, key, value, whole, unread);
     }
 
     /// Whether a field of the line itself may belong to the request, and not to its answer or to the way in which it was recorded.
     private boolean mayBeAsked(String name, @Nullable Object value, String f) {
-        if (Fields.matches(name, NOT_ASKED) || status.knows(name, value)) {
+        if (Fields.matches(name, NOT_ASKED) || Fields.isStatus(name, value)) {
             return false;
         }
         return RequestFields.isCondition(name) || !ReturnLine.isUsualInAnswer(name, f);
@@ -396,31 +393,31 @@ final class Operations {
         if (needsTheTable(fields, request)) {
             return new Response("ok", answer(output, fields, request), null, false, others);
         }
-        Said said = status.said(fields);
-        Object error = status.error(fields);
-        if (Said.error(error) == Said.UNCLEAR) {
+        Status status = readStatus(fields);
+        Object error = new Fields(fields).error();
+        if (Status.error(error) == Status.UNCLEAR) {
             unclear.putIfAbsent(String.valueOf(error), line);
         }
-        if (said == Said.DONE) {
+        if (status == Status.DONE) {
             return new Response("ok", answer(output, fields, request), null, false, others);
         }
         Denial denial =
                 versioned && request.f.equals("put")
                         ? Denial.MISMATCH
                         : vocabulary.denial(request.f);
-        if (said == Said.REFUSED
-                && status.unmet(fields)
+        if (status == Status.REFUSED
+                && new Fields(fields).unmet()
                 && (denial == Denial.MISMATCH || denial == Denial.FALSE)) {
-            said = Said.MISMATCH;
+            status = Status.MISMATCH;
         }
         // The error must say the same as the fields together.
         boolean agrees =
-                error != null && (said == Said.UNKNOWN || Said.error(error.toString()) == said);
-        String why = agrees ? String.valueOf(error) : said.name().toLowerCase(Locale.ROOT);
+                error != null && (status == Status.UNKNOWN || Status.error(error.toString()) == status);
+        String why = agrees ? String.valueOf(error) : status.name().toLowerCase(Locale.ROOT);
         boolean observed =
-                denial == Denial.MISMATCH && (said == Said.MISMATCH || said == Said.ABSENT);
+                denial == Denial.MISMATCH && (status == Status.MISMATCH || status == Status.ABSENT);
         return new Response(
-                said == Said.UNKNOWN ? "info" : "fail",
+                status == Status.UNKNOWN ? "info" : "fail",
                 new Result.Unknown(),
                 why,
                 observed,
@@ -439,7 +436,7 @@ final class Operations {
             return new Response("info", new Result.Unknown(), error.toString(), false, none);
         }
         Map<String, @Nullable Object> answer = new LinkedHashMap<>();
-        line.only((name, value) -> Fields.matches(name, OUTPUT) || status.knows(name, value))
+        line.only((name, value) -> Fields.matches(name, OUTPUT) || Fields.isStatus(name, value))
                 .all()
                 .forEach((name, value) -> answer.put(spelling(name), value));
         boolean isOnlyOutput = answer.size() == 1 && line.has(OUTPUT);
@@ -519,13 +516,28 @@ final class Operations {
         return own != null && own.names(field) && !argument;
     }
 
+    /// Returns what the fields of a response say together about its outcome.
+    ///
+    /// @throws HistoryFormatException if a status is no usual word
+    private static Status readStatus(Map<String, @Nullable Object> fields) {
+        Status status = new Fields(fields).status();
+        fields.forEach((name, value) -> {
+            if (status == Status.UNCLEAR && Fields.status(name, value) == status) {
+                throw new HistoryFormatException(
+                        "the %s \"%s\" does not say whether the operation happened: write ok, fail, or info if nobody knows"
+                                .formatted(name, value));
+            }
+        });
+        return status;
+    }
+
     /// Whether a response has nothing but a status, and the value stands beside it.
     private boolean isBesideValue(
             Map<?, ?> response, Map<String, @Nullable Object> fields, Request request) {
         return request.value == null
                 && fieldNames.first(fields, VALUE) != null
                 && FieldNames.plain(response).entrySet().stream()
-                        .allMatch(field -> status.knows(field.getKey(), field.getValue()));
+                        .allMatch(field -> Fields.isStatus(field.getKey(), field.getValue()));
     }
 
     /// The same for a read whose result is a word such as `ok`, which nobody wrote.
@@ -546,7 +558,7 @@ final class Operations {
     private boolean known(Map.Entry<String, @Nullable Object> field, String others) {
         String name = field.getKey();
         return fieldNames.matches(name, others)
-                || status.knows(name, field.getValue())
+                || Fields.isStatus(name, field.getValue())
                 || (fieldNames.matches(name, VERSION)
                         && (versioned || field.getValue() instanceof Long));
     }

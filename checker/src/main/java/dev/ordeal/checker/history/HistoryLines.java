@@ -297,12 +297,12 @@ final class HistoryLines {
         if (!Fields.isError(name) || isNamed(f, name)) {
             return false;
         }
-        Said error = Said.error(field.getValue());
+        Status error = Status.error(field.getValue());
         boolean needsAnswer =
                 how.vocabulary().denial(f) == Denial.NOTHING
                         && line.value <= Values.ABSENT
                         && line.result <= Values.ABSENT;
-        return error != Said.DONE && !(error == Said.ABSENT && needsAnswer);
+        return error != Status.DONE && !(error == Status.ABSENT && needsAnswer);
     }
 
     /// Decides about a field at its first sight, and notes an unknown one.

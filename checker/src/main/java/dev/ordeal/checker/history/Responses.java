@@ -60,15 +60,6 @@ public record Responses(
         this(status, all, errorKind, retryAfterSeconds, nextPage, "");
     }
 
-    /// The status at which each step that was sent has ended, in the order of the steps. It leaves out log-ins and second copies.
-    public List<Integer> stepStatuses() {
-        SortedMap<Integer, Integer> byStep = new TreeMap<>();
-        all.stream()
-                .filter(response -> response.step != LOGIN && response.copy == 1)
-                .forEach(response -> byStep.put(response.step, response.status));
-        return List.copyOf(byStep.values());
-    }
-
     /// Whether the application says that the object of the request does not exist.
     public boolean isNotFound() {
         return status == 404 || status == 410;

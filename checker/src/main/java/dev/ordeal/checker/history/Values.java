@@ -350,15 +350,6 @@ public final class Values {
         return (int) INTS.get(bytes, offsets[list] + 1 + 4 * position);
     }
 
-    /// Whether the elements of a list begin with those of another.
-    public boolean begins(int list, int other) {
-        int length = 4 * listSize(other);
-        int from = offsets[list] + 1;
-        int otherFrom = offsets[other] + 1;
-        return listSize(list) >= listSize(other)
-                && Arrays.equals(bytes, from, from + length, bytes, otherFrom, otherFrom + length);
-    }
-
     /// Makes room for a value after the last one, writes its tag, and returns its offset.
     private int reserve(byte tag, int length) {
         int at = offsets[size];

@@ -17,8 +17,4 @@ public record OperationKind(String f, boolean needsValue, boolean refusalObserve
     public static OperationKind withValue(String f) {
         return new OperationKind(f, true, false);
     }
-
-    public static OperationKind refusable(String f) {
-        return new OperationKind(f, true, true);
-    }
 }

@@ -199,7 +199,6 @@ class JsonlTest {
             }
         }
 
-        assertThat(flow.stepStatuses()).containsExactly(200, 429);
         for (History history : List.of(Histories.readWritten(file), memory.history())) {
             assertThat(history.notes()).isEmpty();
             assertThat(history.responses(0)).isEqualTo(single);

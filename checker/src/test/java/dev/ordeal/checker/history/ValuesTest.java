@@ -86,18 +86,6 @@ class ValuesTest {
     }
 
     @Test
-    void aListBeginsWithItsBeginnings() {
-        Values values = new Values();
-        int list = values.of(List.of("a", "b", "c"));
-
-        assertThat(values.begins(list, values.of(List.of()))).isTrue();
-        assertThat(values.begins(list, values.of(List.of("a", "b")))).isTrue();
-        assertThat(values.begins(list, list)).isTrue();
-        assertThat(values.begins(list, values.of(List.of("b")))).isFalse();
-        assertThat(values.begins(list, values.of(List.of("a", "b", "c", "d")))).isFalse();
-    }
-
-    @Test
     void absentIsReplacedInListsAndLeftInMaps() {
         Values values = new Values();
         Map<@Nullable Object, @Nullable Object> map = new HashMap<>();

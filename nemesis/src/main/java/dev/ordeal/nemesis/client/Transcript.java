@@ -42,12 +42,6 @@ public final class Transcript {
     }
 
     /// Runs an operation and makes its entry, which replaces that of a failed attempt at the same operation.
-    public Completion record(Operation operation, Duration timeout, Client client)
-            throws Exception {
-        ReportingClient silent = (same, limit, log) -> client.invoke(same, limit);
-        return record(operation, timeout, silent, new ResponseLog());
-    }
-
     @Internal
     public Completion record(
             Operation operation, Duration timeout, ReportingClient client, ResponseLog log)

@@ -124,11 +124,6 @@ public record DeclaredCheck(
                 .collect(Collectors.joining(" and ", where.isEmpty() ? "" : " with ", ""));
     }
 
-    /// Whether a check has read all it needs, and is undecided only because the load did too little. That hides no violation.
-    public static boolean hadNothingToCheck(Finding finding) {
-        return finding.isUndecidedBecause(UndecidedReason.NOTHING_TO_CHECK);
-    }
-
     /// A single read, or one for each key.
     Stream<Read> wholeReads(History history) {
         if (!source.isPerKey) {

@@ -1,6 +1,5 @@
 package dev.ordeal.descriptions.operations;
 
-import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.descriptions.http.HttpSession;
 import dev.ordeal.nemesis.client.Completion;
@@ -133,7 +132,7 @@ final class FlowRun {
         if (hasChanged && outcome instanceof Completion.Refused) {
             wasRefusedHalfway = true;
             sender.log().failedWith(ErrorKind.REFUSED_HALFWAY);
-            return new Completion.Unknown(FlowErrors.REFUSED_HALFWAY + why);
+            return new Completion.Unknown("refused after a change: " + why);
         }
         if (hasChanged) {
             return new Completion.Unknown(why + "; an earlier step has changed something");

@@ -1,6 +1,5 @@
 package dev.ordeal.descriptions.operations;
 
-import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.checker.history.Responses;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
@@ -42,7 +41,7 @@ final class Login {
                     run(login.getKey(), login.getValue(), variables, remaining == 0);
             if (failure.isPresent()) {
                 return Optional.of(
-                        FlowErrors.NOT_LOGGED_IN + login.getKey() + ": " + failure.get());
+                        "not logged in: " + login.getKey() + ": " + failure.get());
             }
         }
         session.isLoggedIn = true;

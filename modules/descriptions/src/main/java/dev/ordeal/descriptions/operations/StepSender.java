@@ -1,6 +1,5 @@
 package dev.ordeal.descriptions.operations;
 
-import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.descriptions.http.Endpoint;
 import dev.ordeal.descriptions.http.HttpSession;
@@ -223,7 +222,7 @@ record StepSender(
                         .anyMatch(
                                 rule -> rule.matches(response) && !statuses.listsAsAnswer(rule))) {
             return new Reply(
-                    new Completion.Failed(FlowErrors.SESSION_REJECTED + quoted(response)),
+                    new Completion.Failed("the session is not accepted: " + quoted(response)),
                     ErrorKind.ofStatus(response.status()),
                     response,
                     Map.of(),

@@ -2,6 +2,7 @@ package dev.ordeal.applicationchecks.declared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
@@ -205,7 +206,7 @@ class DeclaredChecksTest {
                     .as("early: %s", run)
                     .isEqualTo(mayBeLate ? "undecided" : expected);
             assertThat(LateWork.pending(List.of(finding)).isPresent()).isEqualTo(mayBeLate);
-            assertThat(DeclaredCheck.hadNothingToCheck(finding))
+            assertThat(hadNothingToCheck(finding))
                     .isEqualTo(expected.equals("undecided"));
 
             if (!reads.isEmpty()) {
@@ -214,7 +215,7 @@ class DeclaredChecksTest {
                         .as("unread: %s", run)
                         .isNotEqualTo("valid")
                         .isIn("undecided", expected);
-                assertThat(DeclaredCheck.hadNothingToCheck(check.judge(unread, PATIENCE)))
+                assertThat(hadNothingToCheck(check.judge(unread, PATIENCE)))
                         .isFalse();
             }
         }
@@ -378,4 +379,8 @@ class DeclaredChecksTest {
                         verdict instanceof Verdict.Undecided
                                 && verdict.sentence().contains("sead"));
     }
+
+    private static boolean hadNothingToCheck(Finding finding) {
+ return finding.isUndecidedBecause(UndecidedReason.NOTHING_TO_CHECK);
+}
 }

@@ -58,17 +58,6 @@ public record RaftTuning(
                 Disk.SEGMENT_BYTES);
     }
 
-    /// The tuning of a simulated run of our service.
-    ///
-    /// @throws IllegalArgumentException if the run is of another system
-    public static RaftTuning in(Conditions conditions) {
-        if (conditions.tuning() instanceof RaftTuning tuning) {
-            return tuning;
-        }
-        throw new IllegalArgumentException(
-                "our service is not tuned by " + conditions.tuning().getClass().getSimpleName());
-    }
-
     /// The same tuning with this number of entries between snapshots.
     public RaftTuning withSnapshotEntries(int entries) {
         return with(settings.withSnapshotEntries(entries));

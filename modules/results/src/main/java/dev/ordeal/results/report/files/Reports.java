@@ -26,15 +26,6 @@ public final class Reports {
     /// Writes all of these files.
     ///
     /// @throws RecordException if the folder cannot be written to
-    public static void write(
-            RunDirectory directory,
-            RunFacts facts,
-            History history,
-            List<NodeStreams> nodes,
-            Judgement judgement) {
-        write(directory, facts, ReportedRun.in(directory, facts, history, nodes, judgement));
-    }
-
     public static void write(RunDirectory directory, RunFacts facts, ReportedRun run) {
         Path file = directory.verdict();
         try {

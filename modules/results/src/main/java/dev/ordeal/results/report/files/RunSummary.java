@@ -227,11 +227,6 @@ public record RunSummary(
         }
     }
 
-    public static RunSummary of(
-            RunFacts facts, History history, List<NodeStreams> nodes, Judgement judgement) {
-        return of(facts, new ReportedRun(facts, history, nodes, judgement));
-    }
-
     static RunSummary of(RunFacts facts, ReportedRun run) {
         return of(facts, run, Map.of());
     }

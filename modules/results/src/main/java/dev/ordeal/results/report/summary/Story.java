@@ -84,12 +84,6 @@ public final class Story {
         }
     }
 
-    /// The lines; empty for a run that is not violated.
-    public static List<String> of(
-            RunFacts facts, History history, List<NodeStreams> nodes, Judgement judgement) {
-        return new ReportedRun(facts, history, nodes, judgement).story();
-    }
-
     /// The story for a reader who sees nothing else.
     public List<String> whole() {
         List<String> lines = new ArrayList<>();

@@ -2,6 +2,7 @@ package dev.ordeal.results.report.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.report.SampleRun;
 import dev.ordeal.results.report.TinyRun;
 import java.nio.file.Path;
@@ -32,12 +33,9 @@ final class RunSummaryTest {
                 event(0, "phase", "{\"phase\":\"load\"}")
                         + String.join("", leaders)
                         + event(2_000, "phase", "{\"phase\":\"end\"}");
-        return Objects.requireNonNull(
-                        RunSummary.of(
-                                        SampleRun.facts(SampleRun.Shape.small()),
-                                        TinyRun.history(folder, lines),
-                                        List.of(),
-                                        TinyRun.judgement())
+        RunFacts facts = SampleRun.facts(SampleRun.Shape.small());
+ var run = new ReportedRun(facts, TinyRun.history(folder, lines), List.of(), TinyRun.judgement());
+ return Objects.requireNonNull(RunSummary.of(facts, run)
                                 .figures())
                 .leaderlessNanos();
     }

@@ -37,7 +37,7 @@ final class HtmlReportTest {
         RunDirectory run = SampleRun.write(results, shape);
         History history = SampleRun.history(run);
         Judgement judgement = SampleRun.judge(history);
-        Reports.write(run, run.facts(), history, SampleRun.nodes(run), judgement);
+        Reports.write(run, run.facts(), ReportedRun.in(run, run.facts(), history, SampleRun.nodes(run), judgement));
         return new Page(Files.readString(run.report()), history, judgement);
     }
 

@@ -91,7 +91,7 @@ public final class StoryTest {
     @Test
     void tellsWhatHappenedInItsOrderAndWhatEachNodeBelieved() {
         assertThat(
-                        Story.of(
+                        tellStory(
                                 facts("local-read"),
                                 TinyRun.history(folder),
                                 nodes(),
@@ -136,7 +136,7 @@ public final class StoryTest {
                                                                 903 * MILLI))))),
                         Map.of());
         assertThat(
-                        Story.of(
+                        tellStory(
                                 facts(null),
                                 TinyRun.history(folder),
                                 nodes(),
@@ -171,7 +171,7 @@ public final class StoryTest {
                                         "commit",
                                         new Verdict.Violated("cut off", List.of(evidence)),
                                         Map.of())));
-        assertThat(Story.of(facts(null), TinyRun.history(folder), List.of(node), violated))
+        assertThat(tellStory(facts(null), TinyRun.history(folder), List.of(node), violated))
                 .containsSubsequence(
                         "    0.600 s  n1 recorded at index 2 in term 1: used the members n1 n2",
                         "    0.903 s  n1 recorded at index 2 in term 2: applied noop");
@@ -183,7 +183,7 @@ public final class StoryTest {
         Evidence last = new Evidence("", "wrong", List.of(history.size() - 1));
         Verdict violated = new Verdict.Violated("wrong", List.of(last));
         Judgement judgement = new Judgement(List.of(new Finding("own", violated, Map.of())));
-        return Story.of(facts(null), history, List.of(), judgement);
+        return tellStory(facts(null), history, List.of(), judgement);
     }
 
     @ParameterizedTest
@@ -278,8 +278,12 @@ public final class StoryTest {
         Judgement valid =
                 new Judgement(
                         List.of(new Finding("election", new Verdict.Valid("one each"), Map.of())));
-        assertThat(Story.of(facts(null), TinyRun.history(folder), nodes(), valid)).isEmpty();
+        assertThat(tellStory(facts(null), TinyRun.history(folder), nodes(), valid)).isEmpty();
         assertThat(HtmlReport.of(facts(null), TinyRun.history(folder), nodes(), valid))
                 .doesNotContain("What led up to it");
     }
+
+    private static List<String> tellStory(RunFacts facts, History history, List<NodeStreams> nodes, Judgement judgement) {
+ return new ReportedRun(facts, history, nodes, judgement).story();
+}
 }
