@@ -62,25 +62,16 @@ public record Details(
         this(model, engines, time, keys, overlooked, figures, List.of(), null);
     }
 
-    /// Details that also say nothing about what a valid verdict does not cover.
-    public Details(
-            @Nullable String model,
-            SortedMap<String, Integer> engines,
-            @Nullable Duration time,
-            List<KeyResult> keys,
-            Map<String, Object> figures) {
-        this(model, engines, time, keys, List.of(), figures);
-    }
-
     /// The details of a check that applies a rule to the whole record.
     public static Details of(Map<String, Object> figures) {
-        return new Details(null, new TreeMap<>(), null, List.of(), figures);
+        return new Details(null, new TreeMap<>(), null, List.of(), List.of(), figures);
     }
 
     /// The details of a check in which one engine decided the whole history.
     public static Details of(
             @Nullable String model, String engine, Duration time, Map<String, Object> figures) {
-        return new Details(model, new TreeMap<>(Map.of(engine, 1)), time, List.of(), figures);
+        return new Details(
+                model, new TreeMap<>(Map.of(engine, 1)), time, List.of(), List.of(), figures);
     }
 
     Details withReason(@Nullable UndecidedReason other) {

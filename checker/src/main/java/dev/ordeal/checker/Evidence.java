@@ -70,15 +70,6 @@ public record Evidence(
         this(kind, sentence, operations, nodeFacts, unknownOutcomes, steps, null, null);
     }
 
-    /// Evidence for a violation without a name.
-    public Evidence(
-            String sentence,
-            List<Integer> operations,
-            List<NodeFact> nodeFacts,
-            List<UnknownOutcome> unknownOutcomes) {
-        this("", sentence, operations, nodeFacts, unknownOutcomes, List.of());
-    }
-
     /// Evidence without unknown outcomes.
     public Evidence(String sentence, List<Integer> operations, List<NodeFact> nodeFacts) {
         this("", sentence, operations, nodeFacts, List.of(), List.of());

@@ -1,7 +1,6 @@
 package dev.ordeal.checker;
 
 import dev.ordeal.checker.api.Internal;
-import dev.ordeal.checker.data.LinearizableCheck;
 import dev.ordeal.checker.nodes.NodeChecks;
 import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.checker.sufficiency.Assumptions;

@@ -157,7 +157,8 @@ final class ApplicationChecksTest {
     private void responds(String f, int status) {
         long process = invoke(f, "k1", new Result.Unknown());
         List<Responses.Response> all = List.of(new Responses.Response(1, 1, status));
-        log.responded(now, process, new Responses(status, all, ErrorKind.ofStatus(status), 0, ""));
+        log.responded(
+                now, process, new Responses(status, all, ErrorKind.ofStatus(status), 0, "", ""));
         log.info(now, process, f, "k1", "HTTP " + status);
     }
 
@@ -295,7 +296,7 @@ final class ApplicationChecksTest {
     })
     void theLoadMustBeAnsweredOutsideOfFaults(
             int succeeded, int failedInFault, int failedOtherwise, int skipped, String sentence) {
-        NemesisEvent.FaultRef kill = new NemesisEvent.FaultRef(1, "kill", "kill");
+        NemesisEvent.FaultRef kill = new NemesisEvent.FaultRef(1, "kill", "kill", "", "");
         ok("get", "k1");
         enter(RunPhase.LOAD);
         for (int i = 0; i < succeeded; i++) {
@@ -327,7 +328,7 @@ final class ApplicationChecksTest {
             boolean recovers,
             String check,
             String verdict) {
-        NemesisEvent.FaultRef kill = new NemesisEvent.FaultRef(1, "kill", "kill");
+        NemesisEvent.FaultRef kill = new NemesisEvent.FaultRef(1, "kill", "kill", "", "");
         ok("work", "k1");
         enter(RunPhase.LOAD);
         for (int i = 0; i < answered; i++) {

@@ -23,6 +23,7 @@ import dev.ordeal.checker.nodes.TestCommands;
 import dev.ordeal.checker.progress.OperationProgress;
 import dev.ordeal.checker.progress.Progress;
 import dev.ordeal.checker.reach.Goal;
+import dev.ordeal.checker.reach.Probing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,7 +106,9 @@ final class ComparedTest {
 
     private static HistoryInMemory newRun() {
         HistoryInMemory log = new HistoryInMemory();
-        log.nemesis(new Goal(List.of(), Goal.Answers.READS_AND_WRITES, 1, false).toEvent(0));
+        log.nemesis(
+                new Goal(List.of(), Goal.Answers.READS_AND_WRITES, 1, false, Probing.NONE)
+                        .toEvent(0));
         return log;
     }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.cli.Main;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,7 +54,8 @@ public final class NewJvm {
     }
 
     /// Starts a command of a user, for a test that interrupts it.
-    public static Process start(Path directory, Map<String, String> variables, List<String> arguments)
+    public static Process start(
+            Path directory, Map<String, String> variables, List<String> arguments)
             throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -43,8 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.OptionSpec;
 
 /// Opens what earlier releases stored. The files were written by the builds of the commits that are the names of their folders; they
 /// never change. docs/reference/compatibility.md lists the versions of the formats.

@@ -412,7 +412,8 @@ final class Operations {
         }
         // The error must say the same as the fields together.
         boolean agrees =
-                error != null && (status == Status.UNKNOWN || Status.error(error.toString()) == status);
+                error != null
+                        && (status == Status.UNKNOWN || Status.error(error.toString()) == status);
         String why = agrees ? String.valueOf(error) : status.name().toLowerCase(Locale.ROOT);
         boolean observed =
                 denial == Denial.MISMATCH && (status == Status.MISMATCH || status == Status.ABSENT);

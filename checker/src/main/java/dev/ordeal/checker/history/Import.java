@@ -30,82 +30,24 @@ public record Import(
         List<String> fields,
         boolean strictTypes) {
     /// The default settings: nil is absent, and nothing else is special.
-    public static final Import USUAL = new Import(false, false, false);
+    public static final Import USUAL =
+            new Import(
+                    /* nilIsUnknown= */ false,
+                    /* tuples= */ false,
+                    /* refusals= */ false,
+                    /* unit= */ null,
+                    /* sorted= */ false,
+                    /* operations= */ List.of(),
+                    /* model= */ "",
+                    Vocabulary.NONE,
+                    /* answers= */ List.of(),
+                    /* fields= */ List.of(),
+                    /* strictTypes= */ false);
 
     public Import {
         operations = List.copyOf(operations);
         answers = List.copyOf(answers);
         fields = List.copyOf(fields);
-    }
-
-    public Import(
-            boolean nilIsUnknown,
-            boolean tuples,
-            boolean refusals,
-            @Nullable TimeUnits unit,
-            boolean sorted,
-            List<String> operations,
-            String model,
-            Vocabulary vocabulary,
-            List<String> answers) {
-        this(
-                nilIsUnknown,
-                tuples,
-                refusals,
-                unit,
-                sorted,
-                operations,
-                model,
-                vocabulary,
-                answers,
-                List.of(),
-                false);
-    }
-
-    public Import(
-            boolean nilIsUnknown,
-            boolean tuples,
-            boolean refusals,
-            @Nullable TimeUnits unit,
-            boolean sorted,
-            List<String> operations,
-            String model,
-            Vocabulary vocabulary) {
-        this(
-                nilIsUnknown,
-                tuples,
-                refusals,
-                unit,
-                sorted,
-                operations,
-                model,
-                vocabulary,
-                List.of());
-    }
-
-    public Import(boolean nilIsUnknown, boolean tuples, boolean refusals) {
-        this(nilIsUnknown, tuples, refusals, null, false, List.of());
-    }
-
-    public Import(
-            boolean nilIsUnknown,
-            boolean tuples,
-            boolean refusals,
-            @Nullable TimeUnits unit,
-            boolean sorted,
-            List<String> operations) {
-        this(nilIsUnknown, tuples, refusals, unit, sorted, operations, "");
-    }
-
-    public Import(
-            boolean nilIsUnknown,
-            boolean tuples,
-            boolean refusals,
-            @Nullable TimeUnits unit,
-            boolean sorted,
-            List<String> operations,
-            String model) {
-        this(nilIsUnknown, tuples, refusals, unit, sorted, operations, model, Vocabulary.NONE);
     }
 
     /// The default settings of a format.

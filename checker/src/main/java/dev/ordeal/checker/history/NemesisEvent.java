@@ -30,11 +30,6 @@ public sealed interface NemesisEvent {
     record FaultRef(int id, String kind, String fault, String variant, String trigger) {
         public static final int NO_ID = -1;
 
-        /// A fault of which only the words are known.
-        public FaultRef(int id, String kind, String fault) {
-            this(id, kind, fault, "", "");
-        }
-
         /// Equal exactly for events of the same strike; without a number, kinds are compared.
         public Object strike() {
             return id == NO_ID ? kind : id;

@@ -5,8 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +25,7 @@ public record Responses(
         int retryAfterSeconds,
         String nextPage,
         String missingCursor) {
-    public static final Responses NONE = new Responses(0, List.of(), null, 0, "");
+    public static final Responses NONE = new Responses(0, List.of(), null, 0, "", "");
 
     /// The step of the requests of a log-in.
     public static final int LOGIN = 0;
@@ -49,15 +47,6 @@ public record Responses(
 
     public Responses {
         all = List.copyOf(all);
-    }
-
-    public Responses(
-            int status,
-            List<Response> all,
-            @Nullable ErrorKind errorKind,
-            int retryAfterSeconds,
-            String nextPage) {
-        this(status, all, errorKind, retryAfterSeconds, nextPage, "");
     }
 
     /// Whether the application says that the object of the request does not exist.

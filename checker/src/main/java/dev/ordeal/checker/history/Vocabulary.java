@@ -34,16 +34,8 @@ public record Vocabulary(
     public Vocabulary(
             Map<String, Denial> operations,
             Map<String, String> synonyms,
-            Map<String, Reply> replies,
-            List<Object> initial) {
-        this(operations, synonyms, replies, initial, false);
-    }
-
-    public Vocabulary(
-            Map<String, Denial> operations,
-            Map<String, String> synonyms,
             Map<String, Reply> replies) {
-        this(operations, synonyms, replies, List.of());
+        this(operations, synonyms, replies, List.of(), false);
     }
 
     /// What it means if the operation with this name, which is the model's, was denied.

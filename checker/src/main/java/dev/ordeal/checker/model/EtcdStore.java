@@ -35,19 +35,6 @@ public record EtcdStore(String name) implements OwnModel<EtcdStore.Store> {
 
     /// The contents at a revision, and the oldest revision that can still be read, which is -1 before the first compaction.
     public record Store(long revision, Map<String, Entry> contents, long compacted) {
-        /// A store that was never compacted.
-        public Store(long revision, SortedMap<String, Entry> entries) {
-            this(revision, shared(entries), -1);
-        }
-
-        private static SharedMap<String, Entry> shared(SortedMap<String, Entry> entries) {
-            SharedMap<String, Entry> shared = SharedMap.sorted();
-            for (String key : entries.keySet()) {
-                shared = shared.with(key, entries.get(key));
-            }
-            return shared;
-        }
-
         public SortedMap<String, Entry> entries() {
             return new TreeMap<>(contents);
         }

@@ -50,15 +50,6 @@ public record Goal(
         faults = List.copyOf(faults);
     }
 
-    /// A goal without mistakes to test.
-    public Goal(
-            List<RequestedFault> faults,
-            Answers answers,
-            long timeoutNanos,
-            boolean needsFinalReads) {
-        this(faults, answers, timeoutNanos, needsFinalReads, Probing.NONE);
-    }
-
     public NemesisEvent toEvent(long timeNanos) {
         List<Map<String, Object>> requested = new ArrayList<>();
         for (RequestedFault fault : faults) {

@@ -85,7 +85,11 @@ class FormatsTest {
                  {:process 0, :type :invoke, :f :cas, :value [1 2]}
                  {:process 0, :type :fail, :f :cas, :value [1 2]}]
                 """;
-        History history = read(text, Formats.JEPSEN_EDN, new Import(true, false, true));
+        History history =
+                read(
+                        text,
+                        Formats.JEPSEN_EDN,
+                        Import.USUAL.withNilUnknown(true).withRefusals(true));
         assertThat(history.operation(0).result()).isEqualTo(new Result.Unknown());
         assertThat(history.observed(1)).isTrue();
         assertThat(history.timed()).isFalse();

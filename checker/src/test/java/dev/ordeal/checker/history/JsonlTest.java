@@ -169,7 +169,7 @@ class JsonlTest {
     @Test
     void responsesAreTheSameInAFileAndInMemory() {
         Responses single =
-                new Responses(200, List.of(new Response(1, 1, 200)), null, 0, "{next: /next}");
+                new Responses(200, List.of(new Response(1, 1, 200)), null, 0, "{next: /next}", "");
         Responses flow =
                 new Responses(
                         429,
@@ -181,6 +181,7 @@ class JsonlTest {
                                 new Response(2, 2, 0)),
                         ErrorKind.REJECTED,
                         30,
+                        "",
                         "");
         Path file = directory.resolve("history.jsonl");
         HistoryInMemory memory = new HistoryInMemory();

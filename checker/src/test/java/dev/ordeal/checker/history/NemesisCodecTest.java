@@ -90,7 +90,7 @@ class NemesisCodecTest {
                         new NemesisEvent.FaultLifted(7, FAULT, List.of()),
                         new NemesisEvent.FaultInjected(
                                 8,
-                                new FaultRef(FaultRef.NO_ID, "kill", "kill"),
+                                new FaultRef(FaultRef.NO_ID, "kill", "kill", "", ""),
                                 List.of("n1"),
                                 List.of(),
                                 List.of()));

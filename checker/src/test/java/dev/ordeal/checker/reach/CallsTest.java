@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /// Holds the selections of calls against the same operations on plain lists.
 final class CallsTest {
-    private static final Goal GOAL = new Goal(List.of(), Goal.Answers.READS_AND_WRITES, 7, false);
+    private static final Goal GOAL =
+            new Goal(List.of(), Goal.Answers.READS_AND_WRITES, 7, false, Probing.NONE);
     private static final List<String> KINDS =
             List.of("read", "write", "cas", Operation.OF_CHECK + "total");
 

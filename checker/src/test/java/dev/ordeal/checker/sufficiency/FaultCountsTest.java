@@ -28,7 +28,7 @@ final class FaultCountsTest {
     }
 
     private static FaultRef fault(int id, String kind) {
-        return new FaultRef(id, kind, kind + " one");
+        return new FaultRef(id, kind, kind + " one", "", "");
     }
 
     private static FaultInjected struck(int id, String kind) {

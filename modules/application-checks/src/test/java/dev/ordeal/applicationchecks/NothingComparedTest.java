@@ -16,6 +16,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.reach.Goal;
+import dev.ordeal.checker.reach.Probing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,9 @@ import org.junit.jupiter.api.Test;
 final class NothingComparedTest {
     private static HistoryInMemory newRun() {
         HistoryInMemory log = new HistoryInMemory();
-        log.nemesis(new Goal(List.of(), Goal.Answers.READS_AND_WRITES, 1, false).toEvent(0));
+        log.nemesis(
+                new Goal(List.of(), Goal.Answers.READS_AND_WRITES, 1, false, Probing.NONE)
+                        .toEvent(0));
         return log;
     }
 

@@ -3,7 +3,6 @@ package dev.ordeal.cli;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST;
 
-import dev.ordeal.cli.terminal.Clusters;
 import dev.ordeal.cli.terminal.CommandSource;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.system.Systems;

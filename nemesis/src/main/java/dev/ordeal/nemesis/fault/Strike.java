@@ -38,19 +38,6 @@ public record Strike(
         }
     }
 
-    /// A strike that aims by name.
-    public Strike(
-            int id,
-            long atNanos,
-            long durationNanos,
-            Fault fault,
-            long choice,
-            @Nullable Course course,
-            @Nullable Moment moment,
-            @Nullable Trigger trigger) {
-        this(id, atNanos, durationNanos, fault, choice, course, moment, trigger, null);
-    }
-
     /// A strike without a trigger.
     public Strike(
             int id,
@@ -60,7 +47,7 @@ public record Strike(
             long choice,
             @Nullable Course course,
             @Nullable Moment moment) {
-        this(id, atNanos, durationNanos, fault, choice, course, moment, null);
+        this(id, atNanos, durationNanos, fault, choice, course, moment, null, null);
     }
 
     /// A strike that chooses its nodes when it begins.

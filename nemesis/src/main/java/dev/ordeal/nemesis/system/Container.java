@@ -23,17 +23,6 @@ public record Container(
         Map<String, Owner> owners,
         List<Volume> volumes,
         boolean isReadOnly) {
-    public Container(
-            String image,
-            Path root,
-            String workingDirectory,
-            Owner user,
-            List<Integer> groups,
-            Map<String, Owner> owners,
-            List<Volume> volumes) {
-        this(image, root, workingDirectory, user, groups, owners, volumes, false);
-    }
-
     public record Owner(int uid, int gid) {}
 
     /// A directory or a file that is mounted in the container. Its source never changes.

@@ -15,7 +15,7 @@ public record EntryPoint(
         boolean stopsAtEnd,
         Map<String, Ulimit> ulimits) {
     public static final EntryPoint DEFAULT =
-            new EntryPoint(false, false, false, GracefulStop.DEFAULT, false);
+            new EntryPoint(false, false, false, GracefulStop.DEFAULT, false, Map.of());
 
     /// -1 stands for no limit.
     @Internal
@@ -23,10 +23,5 @@ public record EntryPoint(
 
     public EntryPoint {
         ulimits = Map.copyOf(ulimits);
-    }
-
-    public EntryPoint(
-            boolean init, boolean stdinOpen, boolean tty, GracefulStop stop, boolean stopsAtEnd) {
-        this(init, stdinOpen, tty, stop, stopsAtEnd, Map.of());
     }
 }

@@ -19,19 +19,10 @@ public record FinalChecks(
         boolean hasPrograms,
         boolean lastOnlyRead,
         @Nullable SerialCheck serial) {
-    public static final FinalChecks NONE = new FinalChecks(List.of(), false, false, false);
+    public static final FinalChecks NONE = new FinalChecks(List.of(), false, false, false, null);
 
     public FinalChecks {
         declared = List.copyOf(declared);
-    }
-
-    /// Checks without the serial one.
-    public FinalChecks(
-            List<DeclaredCheck> declared,
-            boolean mayWait,
-            boolean hasPrograms,
-            boolean lastOnlyRead) {
-        this(declared, mayWait, hasPrograms, lastOnlyRead, null);
     }
 
     @Internal

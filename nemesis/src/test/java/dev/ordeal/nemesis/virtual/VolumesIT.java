@@ -44,7 +44,8 @@ final class VolumesIT {
                         new Container.Owner(0, 0),
                         List.of(),
                         Map.of(),
-                        List.of(volumes));
+                        List.of(volumes),
+                        false);
         return new Volumes(
                 name, container, folder.resolve("data/" + name), folder.resolve(name), overlays);
     }

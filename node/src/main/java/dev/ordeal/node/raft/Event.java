@@ -5,11 +5,7 @@ import java.util.List;
 /// An input of [Raft#step].
 public sealed interface Event {
     /// `passed` ticks have gone by. A driver may combine several ticks only if none of them has an effect ([Raft#quietTicks]).
-    record Tick(int passed) implements Event {
-        public Tick() {
-            this(1);
-        }
-    }
+    record Tick(int passed) implements Event {}
 
     /// A message has arrived. Messages may be lost, late, duplicated or out of order.
     record Receive(NodeId from, Message message) implements Event {}

@@ -23,12 +23,7 @@ public sealed interface Message {
     /// @param last the position of the last entry in the candidate's log
     /// @param transfer whether the leader asked for this election with [TimeoutNow]; then voters need not protect that leader
     ///     (thesis §4.2.3)
-    record RequestVote(long term, Position last, boolean transfer) implements Message {
-        /// A request after an election time-out.
-        public RequestVote(long term, Position last) {
-            this(term, last, false);
-        }
-    }
+    record RequestVote(long term, Position last, boolean transfer) implements Message {}
 
     /// Responds to [RequestVote]: the vote, or its refusal.
     record Vote(long term, boolean granted) implements Message {}

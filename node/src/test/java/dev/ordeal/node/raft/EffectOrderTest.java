@@ -54,7 +54,7 @@ class EffectOrderTest {
 
     @Test
     void aVoteIsSavedBeforeItIsGiven() {
-        var request = new Receive(N2, new RequestVote(1, Position.START));
+        var request = new Receive(N2, new RequestVote(1, Position.START, false));
         var vote = new Send(N2, new Vote(1, true));
         follows(request, SAVE, vote);
         breaks("a term that is not saved", request, vote, SAVE);
@@ -64,14 +64,14 @@ class EffectOrderTest {
     @Test
     void aRoleIsTakenInATermThatIsSaved() {
         var role = new RoleChanged(Role.FOLLOWER, 1, null);
-        follows(new Tick(), SAVE, role);
-        breaks("a role in a term that is not saved", new Tick(), role, SAVE);
+        follows(new Tick(1), SAVE, role);
+        breaks("a role in a term that is not saved", new Tick(1), role, SAVE);
     }
 
     @Test
     void aVoteIsGivenOnceATerm() {
-        breaks("a second vote", new Tick(), SAVE, new SaveVote(1, N1));
-        breaks("the term decreases", new Tick(), SAVE, new SaveVote(0, null));
+        breaks("a second vote", new Tick(1), SAVE, new SaveVote(1, N1));
+        breaks("the term decreases", new Tick(1), SAVE, new SaveVote(0, null));
     }
 
     @Test
@@ -84,23 +84,23 @@ class EffectOrderTest {
 
     @Test
     void entriesAreStoredBeforeTheyAreApplied() {
-        follows(new Tick(), STORE, APPLY);
-        breaks("applied before it is stored", new Tick(), APPLY, STORE);
-        breaks("applied out of order", new Tick(), STORE, APPLY, APPLY);
+        follows(new Tick(1), STORE, APPLY);
+        breaks("applied before it is stored", new Tick(1), APPLY, STORE);
+        breaks("applied out of order", new Tick(1), STORE, APPLY, APPLY);
     }
 
     @Test
     void aLeaderSendsWhatItStoresBeforeItStoresIt() {
         var send = new Send(N2, new AppendEntries(1, Position.START, List.of(FIRST), 0, 0));
-        follows(new Tick(), SAVE, send, STORE);
-        breaks("sends entries that are never stored", new Tick(), SAVE, send);
+        follows(new Tick(1), SAVE, send, STORE);
+        breaks("sends entries that are never stored", new Tick(1), SAVE, send);
     }
 
     @Test
     void whatIsAppliedIsNotCutOff() {
         var other = new StoreEntries(0, List.of(new Entry(1, 2, Entry.Kind.NOOP, Bytes.EMPTY)));
-        follows(new Tick(), STORE, other);
-        breaks("removes an applied entry", new Tick(), STORE, APPLY, other);
+        follows(new Tick(1), STORE, other);
+        breaks("removes an applied entry", new Tick(1), STORE, APPLY, other);
     }
 
     @Test
@@ -126,11 +126,11 @@ class EffectOrderTest {
     @Test
     void aSnapshotIsOfTheStateThatIsApplied() {
         var take = new TakeSnapshot(FIRST.position(), MEMBERS);
-        follows(new Tick(), STORE, APPLY, take);
-        breaks("another state", new Tick(), STORE, take, APPLY);
+        follows(new Tick(1), STORE, APPLY, take);
+        breaks("another state", new Tick(1), STORE, take, APPLY);
         breaks(
                 "another state",
-                new Tick(),
+                new Tick(1),
                 STORE,
                 APPLY,
                 new TakeSnapshot(new Position(1, 2), MEMBERS));
@@ -139,11 +139,11 @@ class EffectOrderTest {
     @Test
     void theLogForgetsOnlyWhatIsAppliedAndStored() {
         var compact = new CompactLog(FIRST.position());
-        follows(new Tick(), STORE, APPLY, compact);
-        breaks("compacts entries that are not applied", new Tick(), STORE, compact);
+        follows(new Tick(1), STORE, APPLY, compact);
+        breaks("compacts entries that are not applied", new Tick(1), STORE, compact);
         breaks(
                 "compacts entries that are not stored",
-                new Tick(),
+                new Tick(1),
                 STORE,
                 APPLY,
                 new CompactLog(new Position(FIRST.index(), FIRST.term() + 1)));
@@ -159,25 +159,25 @@ class EffectOrderTest {
         follows(request, SAVE, install, accepted);
         breaks("acknowledges entries that are not stored", request, SAVE, accepted, install);
         breaks("0 answers", request, SAVE, install);
-        breaks("the applied index decreases", new Tick(), install, install);
+        breaks("the applied index decreases", new Tick(1), install, install);
         breaks(
                 "leaves a gap",
-                new Tick(),
+                new Tick(1),
                 new StoreEntries(7, List.of(new Entry(8, 1, FIRST.kind(), FIRST.payload()))));
         follows(
-                new Tick(),
+                new Tick(1),
                 install,
                 new StoreEntries(7, List.of(new Entry(8, 1, FIRST.kind(), FIRST.payload()))));
         breaks(
                 "is not on its disk",
-                new Tick(),
+                new Tick(1),
                 SAVE,
                 new Send(N2, new InstallSnapshot(1, last, MEMBERS, 0, Bytes.EMPTY, true, 0)));
     }
 
     @Test
     void aRequestIsAnsweredOnce() {
-        var request = new Receive(N2, new RequestVote(1, Position.START));
+        var request = new Receive(N2, new RequestVote(1, Position.START, false));
         var vote = new Send(N2, new Vote(1, true));
         breaks("0 answers", request, SAVE);
         breaks("2 answers", request, SAVE, vote, vote);

@@ -41,7 +41,7 @@ class QuietTicksTest {
             if (quiet > 0) assertThat(server.step(new Tick(quiet))).isEmpty();
             left -= quiet;
             if (left > 0) {
-                effects.addAll(server.step(new Tick()));
+                effects.addAll(server.step(new Tick(1)));
                 left--;
             }
         }

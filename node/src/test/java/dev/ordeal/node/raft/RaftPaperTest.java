@@ -81,7 +81,7 @@ class RaftPaperTest {
         @Test
         void aRequestWithAStaleTermIsRejectedWithTheCurrentOne() {
             var server = TestServer.with(5, 1);
-            assertThat(sent(server.receive(N2, new RequestVote(4, new Position(9, 4)))))
+            assertThat(sent(server.receive(N2, new RequestVote(4, new Position(9, 4), false))))
                     .containsExactly(new Vote(5, false));
             assertThat(
                             sent(
@@ -125,7 +125,7 @@ class RaftPaperTest {
                     .extracting(Send::to, Send::message)
                     .containsExactlyElementsOf(
                             Stream.of(N2, N3, N4, N5)
-                                    .map(to -> tuple(to, new RequestVote(1, Position.START)))
+                                    .map(to -> tuple(to, new RequestVote(1, Position.START, false)))
                                     .toList());
         }
 
@@ -157,20 +157,20 @@ class RaftPaperTest {
 
         @Test
         void aServerVotesForAtMostOneCandidateInATermFirstComeFirstServed() {
-            assertThat(sent(server.receive(N2, new RequestVote(1, Position.START))))
+            assertThat(sent(server.receive(N2, new RequestVote(1, Position.START, false))))
                     .containsExactly(new Vote(1, true));
-            assertThat(sent(server.receive(N3, new RequestVote(1, Position.START))))
+            assertThat(sent(server.receive(N3, new RequestVote(1, Position.START, false))))
                     .containsExactly(new Vote(1, false));
-            assertThat(sent(server.receive(N2, new RequestVote(1, Position.START))))
+            assertThat(sent(server.receive(N2, new RequestVote(1, Position.START, false))))
                     .containsExactly(new Vote(1, true));
         }
 
         @Test
         void itsVoteOutlivesARestart() {
             var restarted = TestServer.thatVoted(3, N2);
-            assertThat(sent(restarted.receive(N3, new RequestVote(3, Position.START))))
+            assertThat(sent(restarted.receive(N3, new RequestVote(3, Position.START, false))))
                     .containsExactly(new Vote(3, false));
-            assertThat(sent(restarted.receive(N2, new RequestVote(3, Position.START))))
+            assertThat(sent(restarted.receive(N2, new RequestVote(3, Position.START, false))))
                     .containsExactly(new Vote(3, true));
         }
 
@@ -180,7 +180,7 @@ class RaftPaperTest {
             var effects = server.receive(N2, new AppendEntries(1, Position.START, List.of(), 0, 0));
             assertThat(server.raft.role()).isEqualTo(Role.FOLLOWER);
             assertThat(only(SaveVote.class, effects)).isEmpty();
-            assertThat(sent(server.receive(N3, new RequestVote(1, Position.START))))
+            assertThat(sent(server.receive(N3, new RequestVote(1, Position.START, false))))
                     .containsExactly(new Vote(1, false));
         }
 
@@ -363,7 +363,7 @@ class RaftPaperTest {
         @ParameterizedTest(name = "a log that ends at {0}:{1}")
         @CsvSource({"3, 2, true", "4, 2, true", "1, 3, true", "2, 2, false", "9, 1, false"})
         void aVoterDeniesItsVoteIfItsOwnLogIsMoreUpToDate(long index, long term, boolean granted) {
-            var request = new RequestVote(4, new Position(index, term));
+            var request = new RequestVote(4, new Position(index, term), false);
             assertThat(sent(TestServer.with(3, 1, 2, 2).receive(N2, request)))
                     .containsExactly(new Vote(4, granted));
         }
@@ -767,7 +767,7 @@ class RaftPaperTest {
         void aLeaderIgnoresCandidatesExceptInATransfer() {
             leadAndHearFromAMajority();
             var last = new Position(1, 1);
-            assertThat(sent(server.receive(N4, new RequestVote(2, last))))
+            assertThat(sent(server.receive(N4, new RequestVote(2, last, false))))
                     .containsExactly(new Vote(1, false));
             assertThat(server.raft.role()).isEqualTo(Role.LEADER);
             assertThat(sent(server.receive(N4, new RequestVote(2, last, true))))
@@ -781,10 +781,10 @@ class RaftPaperTest {
             // leader's lease.
             server.receive(N3, new PreVote(2, 1, false));
             server.tick(LEASES.electionTicksMin() - 1);
-            assertThat(sent(server.receive(N4, new RequestVote(3, Position.START))))
+            assertThat(sent(server.receive(N4, new RequestVote(3, Position.START, false))))
                     .containsExactly(new Vote(2, false));
             server.tick(1);
-            assertThat(sent(server.receive(N4, new RequestVote(3, Position.START))))
+            assertThat(sent(server.receive(N4, new RequestVote(3, Position.START, false))))
                     .containsExactly(new Vote(3, true));
         }
 
@@ -792,12 +792,12 @@ class RaftPaperTest {
         void aRestartedServerWaitsBecauseALeaseMayRelyOnItsEarlierResponses() {
             var restarted = leased(new Persisted(1, null, List.of()));
             restarted.tick(LEASES.electionTicksMin() - 1);
-            assertThat(sent(restarted.receive(N4, new RequestVote(2, Position.START))))
+            assertThat(sent(restarted.receive(N4, new RequestVote(2, Position.START, false))))
                     .containsExactly(new Vote(1, false));
             assertThat(sent(restarted.receive(N4, new RequestPreVote(1, Position.START))))
                     .containsExactly(new PreVote(1, 1, false));
             restarted.tick(1);
-            assertThat(sent(restarted.receive(N4, new RequestVote(2, Position.START))))
+            assertThat(sent(restarted.receive(N4, new RequestVote(2, Position.START, false))))
                     .containsExactly(new Vote(2, true));
         }
     }
@@ -902,7 +902,7 @@ class RaftPaperTest {
         void requestsFromServersOutsideTheConfigurationAreAnswered() {
             assertThat(sent(server.receive(N6, append(1, Position.START, MEMBERS))))
                     .containsExactly(new AppendAccepted(1, 1, 0));
-            assertThat(sent(server.receive(N6, new RequestVote(2, new Position(1, 1)))))
+            assertThat(sent(server.receive(N6, new RequestVote(2, new Position(1, 1), false))))
                     .containsExactly(new Vote(2, true));
         }
 

@@ -24,7 +24,7 @@ class StepTest {
                     Persisted.NOTHING);
 
     private List<Effect> vote(long term) {
-        return raft.step(new Receive(N2, new RequestVote(term, Position.START)), 0);
+        return raft.step(new Receive(N2, new RequestVote(term, Position.START, false)), 0);
     }
 
     @Test

@@ -186,7 +186,7 @@ final class TestCluster {
         }
 
         void tick() {
-            step(new Tick());
+            step(new Tick(1));
         }
 
         /// Proposes the commands and returns their request ids.

@@ -79,7 +79,7 @@ final class TestServer {
 
     List<Effect> tick(int times) {
         var effects = new ArrayList<Effect>();
-        for (int i = 0; i < times; i++) effects.addAll(step(new Tick()));
+        for (int i = 0; i < times; i++) effects.addAll(step(new Tick(1)));
         return effects;
     }
 

@@ -135,7 +135,7 @@ class WireFuzzTest {
                         RequestVoteRequest.parser(),
                         Wire::message,
                         List.of(
-                                Wire.proto(route, new Message.RequestVote(6, position)),
+                                Wire.proto(route, new Message.RequestVote(6, position, false)),
                                 Wire.proto(route, new Message.RequestVote(6, position, true)),
                                 Wire.proto(route, new Message.RequestPreVote(6, position)))),
                 of(

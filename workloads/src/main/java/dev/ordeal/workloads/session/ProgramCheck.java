@@ -44,7 +44,7 @@ record ProgramCheck(CheckProgram program, Path history, ProgramWait time) implem
         try {
             Shell.Exit exit = run(limit);
             String log = log(exit);
- return answer(exit, record.history()).orElseGet(() -> undecided(crash(exit) + log));
+            return answer(exit, record.history()).orElseGet(() -> undecided(crash(exit) + log));
         } catch (TimeoutException e) {
             return undecided("took longer than " + limit.toSeconds() + " s");
         } catch (IOException e) {

@@ -87,8 +87,7 @@ public record UserChecks(
         private Check check(Path history, UserChecks all) {
             if (UserMark.of(text(name, command, folder)).equals(mark)) {
                 CheckProgram program =
-                        new CheckProgram(
-                                name, command, Path.of(folder), waits, stackPorts);
+                        new CheckProgram(name, command, Path.of(folder), waits, stackPorts);
                 return new ProgramCheck(
                         program,
                         history,

@@ -3,7 +3,6 @@ package dev.ordeal.workloads.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.applicationchecks.declared.EarlierResult;
 import dev.ordeal.applicationchecks.declared.LateWork;
 import dev.ordeal.checker.Check;
@@ -22,6 +21,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.StoredJson;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -30,7 +30,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -142,7 +141,8 @@ final class ProgramCheckTest {
 
     @Test
     void aProgramThatIsNotThereDecidesNothing() {
-        CheckProgram program = new CheckProgram("stock", List.of("no-such-program"), folder, null, null);
+        CheckProgram program =
+                new CheckProgram("stock", List.of("no-such-program"), folder, null, null);
         Verdict verdict = judged(withoutPatience(program), LONG);
         assertThat(verdict).isInstanceOf(Verdict.Undecided.class);
         assertThat(verdict.sentence()).contains("stock (no-such-program)");
@@ -297,7 +297,8 @@ final class ProgramCheckTest {
                         "stock",
                         program("cat found; test ! -s found").command(),
                         folder,
-                        waits, null);
+                        waits,
+                        null);
         ProgramWait time = new ProgramWait(program, Duration.ofMinutes(2), earlier, decidesByWords);
         return new ProgramCheck(program, run.history(), time).check(record, Bounds.defaults());
     }

@@ -2,7 +2,6 @@ package dev.ordeal.applicationchecks.declared;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Finding;
-import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;

@@ -10,10 +10,6 @@ import java.util.stream.Stream;
 /// @param afterStep the step of a flow that creates the row, from 1; 0 if the description does not say
 /// @param readsOtherResource whether the check's request has a path that no step of the flow creates or uses
 public record Each(String operation, int afterStep, boolean readsOtherResource) implements Promise {
-    public Each(String operation) {
-        this(operation, 0, false);
-    }
-
     @Override
     public Set<String> operations() {
         return Set.of(operation);

@@ -24,10 +24,6 @@ public record Unique(List<String> pointers, String resultsOf, int afterStep) imp
     /// @param isCertain false for what an interrupted flow has kept, which it may have given back
     private record Seen(JsonNode row, Operation read, boolean isCertain) {}
 
-    public Unique(List<String> pointers, String resultsOf) {
-        this(pointers, resultsOf, 0);
-    }
-
     public Unique {
         pointers = List.copyOf(pointers);
     }

@@ -99,7 +99,7 @@ class LookupsTest {
             throws JsonProcessingException {
         DeclaredCheck check =
                 check(
-                        new Each("buy"),
+                        new Each("buy", 0, false),
                         pointer == null ? Map.of() : Map.of(pointer, "{value}"),
                         "true");
         read(check, id -> Map.of("1", first, "2", second).getOrDefault(id, unsent));
@@ -135,7 +135,7 @@ class LookupsTest {
                     """)
     void uniqueMustCompareSomething(String pointer, String answer, String label, String words)
             throws JsonProcessingException {
-        DeclaredCheck check = check(new Unique(List.of(pointer), ""), Map.of(), "");
+        DeclaredCheck check = check(new Unique(List.of(pointer), "", 0), Map.of(), "");
         read(check, id -> answer);
         Finding finding = check.judge(log.exactHistory(), PATIENCE);
         assertThat(finding.verdict().label()).isEqualTo(label);
@@ -168,9 +168,9 @@ class LookupsTest {
             throws JsonProcessingException {
         Promise promise =
                 switch (kind) {
-                    case "each" -> new Each("buy");
+                    case "each" -> new Each("buy", 0, false);
                     case "no_rows" -> new NoRows("select");
-                    case "unique" -> new Unique(List.of(""), "");
+                    case "unique" -> new Unique(List.of(""), "", 0);
                     default -> new Total(new TreeMap<>(Map.of("buy", "1")), "0", "", false);
                 };
         DeclaredCheck check = check(promise, Map.of(), wait);
@@ -188,7 +188,7 @@ class LookupsTest {
 
     @Test
     void aCheckThatDoesNotWaitKeepsThePassOfAnEarlierRun() throws JsonProcessingException {
-        DeclaredCheck check = check(new Each("buy"), Map.of(), "false");
+        DeclaredCheck check = check(new Each("buy", 0, false), Map.of(), "false");
         read(check, id -> "null");
         EarlierResult passed = new EarlierResult(true, null, List.of());
         assertThat(check.judge(log.exactHistory(), PATIENCE, passed).verdict().label())
@@ -206,11 +206,12 @@ class LookupsTest {
     })
     void aFirstPageProvesOnlyWhatItHas(String kind, String page, String verdict)
             throws JsonProcessingException {
-        responses = new Responses(200, List.of(), null, 0, "{next: Link}");
+        responses = new Responses(200, List.of(), null, 0, "{next: Link}", "");
         DeclaredCheck check =
                 switch (kind) {
-                    case "each" -> check(new Each("buy"), Map.of("/id", "{value}"), "false");
-                    case "unique" -> check(new Unique(List.of("/id"), ""), Map.of(), "false");
+                    case "each" ->
+                            check(new Each("buy", 0, false), Map.of("/id", "{value}"), "false");
+                    case "unique" -> check(new Unique(List.of("/id"), "", 0), Map.of(), "false");
                     default ->
                             check(
                                     new Total(new TreeMap<>(Map.of("buy", "1")), "0", "/id", false),

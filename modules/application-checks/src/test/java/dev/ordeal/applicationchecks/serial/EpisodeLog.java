@@ -75,6 +75,7 @@ final class EpisodeLog {
                         List.of(new Responses.Response(1, 1, reply.status)),
                         isDone ? null : ErrorKind.ofStatus(reply.status),
                         0,
+                        "",
                         ""));
         if (isDone) {
             log.ok(nanos, process, f, key, new Result.Value(reply.body), History.NO_VERSION);

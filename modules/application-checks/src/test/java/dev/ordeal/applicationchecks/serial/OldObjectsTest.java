@@ -188,6 +188,7 @@ final class OldObjectsTest {
                             List.of(new Responses.Response(1, 1, status)),
                             status == 200 ? null : ErrorKind.ofStatus(status),
                             0,
+                            "",
                             ""));
             if (status == 200) {
                 log.ok(nanos, 0, f, key, new Result.Value(result), History.NO_VERSION);

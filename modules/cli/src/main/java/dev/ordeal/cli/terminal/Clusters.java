@@ -24,7 +24,8 @@ public final class Clusters extends Choices {
 
     private static Stream<String> names(ClusterKind... kinds) {
         return Stream.of(kinds)
-                .flatMap(kind -> kind == ClusterKind.JVM ? Stream.of(ONE_JVM, JVM) : Stream.of(kind.word()));
+                .flatMap(kind ->
+                        kind == ClusterKind.JVM ? Stream.of(ONE_JVM, JVM) : Stream.of(kind.word()));
     }
 
     /// The kind that a word means on this machine. For `jvm`, nodes are real processes where they can be: one JVM only imitates them.

@@ -62,7 +62,18 @@ final class MemoryTest {
 
     private static Night night(String name, String revision, String kind, long runs, long valid) {
         Night.Campaign campaign =
-                new Night.Campaign("seeds", kind, runs, valid, runs - valid, 0, 0, 1, 1, Map.of());
+                new Night.Campaign(
+                        "seeds",
+                        kind,
+                        runs,
+                        valid,
+                        runs - valid,
+                        0,
+                        0,
+                        1,
+                        1,
+                        Map.of(),
+                        Night.Tested.UNKNOWN);
         return new Night(
                 name,
                 "",

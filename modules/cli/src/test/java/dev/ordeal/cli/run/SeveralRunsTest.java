@@ -97,7 +97,8 @@ final class SeveralRunsTest {
         boolean isSilent = verdict.equals("silent");
         var figures =
                 new RunSummary.Measured(
-                        9, 9, 0, 1, null, null, null, 0, Map.of(), Map.of(), Map.of(), isSilent);
+                        9, 9, 0, 1, null, null, null, 0, Map.of(), Map.of(), Map.of(), isSilent,
+                        Map.of(), Map.of());
         return new Run(
                 "run",
                 new RunSummary(

@@ -33,10 +33,6 @@ public final class Images {
     /// The ids of what an engine has given, by [ImageSource#key].
     private final Map<String, String> fetched = new HashMap<>();
 
-    public Images(Path cache, List<Path> archives) {
-        this(cache, archives, Set.of());
-    }
-
     /// @param services the names in the compose file, also of services that do not run
     public Images(Path cache, List<Path> archives, Set<String> services) {
         this.cache = new ImageCache(cache);

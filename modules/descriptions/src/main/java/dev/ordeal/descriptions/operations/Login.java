@@ -40,8 +40,7 @@ final class Login {
             Optional<String> failure =
                     run(login.getKey(), login.getValue(), variables, remaining == 0);
             if (failure.isPresent()) {
-                return Optional.of(
-                        "not logged in: " + login.getKey() + ": " + failure.get());
+                return Optional.of("not logged in: " + login.getKey() + ": " + failure.get());
             }
         }
         session.isLoggedIn = true;

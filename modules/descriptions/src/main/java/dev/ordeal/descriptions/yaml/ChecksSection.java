@@ -79,10 +79,7 @@ final class ChecksSection {
         }
         programs.add(
                 new CheckProgram(
-                        name,
-                        Template.program(command),
-                        here,
-                        waits, /* stackPorts= */ null));
+                        name, Template.program(command), here, waits, /* stackPorts= */ null));
     }
 
     private void readDeclared(Section checks, String name, Set<String> routes) {

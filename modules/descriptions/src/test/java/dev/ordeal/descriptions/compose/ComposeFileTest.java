@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +60,7 @@ final class ComposeFileTest {
                 new ServiceImage(
                         file,
                         file.named(service).orElseThrow(),
-                        new Images(folder.resolve("cache"), List.of(tar)));
+                        new Images(folder.resolve("cache"), List.of(tar), Set.of()));
         image.prepare(note -> {});
         return image;
     }
@@ -97,7 +98,8 @@ final class ComposeFileTest {
                                 false,
                                 true,
                                 new GracefulStop(signal, Duration.ofSeconds(seconds)),
-                                true));
+                                true,
+                                Map.of()));
         assertThat(file.notHonoured()).isEmpty();
     }
 

@@ -40,7 +40,7 @@ final class ImagesTest {
     }
 
     private UnpackedImage unpack(Path tar, MountPoint... points) throws IOException {
-        Images images = new Images(folder.resolve("cache"), List.of(tar));
+        Images images = new Images(folder.resolve("cache"), List.of(tar), Set.of());
         images.prepare(APP, List.of(points), note -> {});
         return images.prepared(APP, List.of(points));
     }
@@ -129,7 +129,7 @@ final class ImagesTest {
 
     @Test
     void aSavedImageSaysThatItWasNeitherBuiltNorCompared() throws IOException {
-        Images images = new Images(folder.resolve("cache"), List.of(save("file=text")));
+        Images images = new Images(folder.resolve("cache"), List.of(save("file=text")), Set.of());
         var build = new ImageSource.Build(folder, folder.resolve("Dockerfile"), List.of());
         List<String> notes = new ArrayList<>();
 

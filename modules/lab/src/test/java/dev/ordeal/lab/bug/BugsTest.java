@@ -87,7 +87,7 @@ class BugsTest {
                 };
         assertThat(Hooks.NOTHING.rules().getClass()).isEqualTo(Rules.class);
         assertThat(Hooks.NOTHING.recovered(persisted)).isSameAs(persisted);
-        assertThat(Hooks.NOTHING.effects(new Event.Tick(), effects)).isSameAs(effects);
+        assertThat(Hooks.NOTHING.effects(new Event.Tick(1), effects)).isSameAs(effects);
         assertThat(Hooks.NOTHING.pending(client, Optional.of("done"))).isSameAs(client);
     }
 }

@@ -89,32 +89,6 @@ public record Night(
             coverage = Collections.unmodifiableMap(new LinkedHashMap<>(coverage));
         }
 
-        /// A campaign of which only the counts are known.
-        public Campaign(
-                String name,
-                String kind,
-                long runs,
-                long valid,
-                long violated,
-                long undecided,
-                long failed,
-                double seconds,
-                double budgetSeconds,
-                Map<String, Long> coverage) {
-            this(
-                    name,
-                    kind,
-                    runs,
-                    valid,
-                    violated,
-                    undecided,
-                    failed,
-                    seconds,
-                    budgetSeconds,
-                    coverage,
-                    Tested.UNKNOWN);
-        }
-
         public boolean hasDoubts() {
             return coverage.containsKey(DOUBTS);
         }
@@ -193,10 +167,6 @@ public record Night(
             String issue,
             String group,
             @Nullable Details details) {
-        public Seen(String id, String title, State state, long runs, String issue) {
-            this(id, title, state, runs, issue, id, null);
-        }
-
         public boolean failsJob() {
             return details != null && details.failsJob;
         }

@@ -28,10 +28,6 @@ public record RecordedMessages(List<RecordedMessage> all, int gap, List<String> 
         nodes = List.copyOf(nodes);
     }
 
-    public RecordedMessages(List<RecordedMessage> all, int gap) {
-        this(all, gap, List.of());
-    }
-
     public static RecordedMessages read(RunDirectory directory, RunFacts facts) {
         try {
             return facts.cluster().equals("sim")

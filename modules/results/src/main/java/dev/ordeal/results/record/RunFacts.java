@@ -94,48 +94,6 @@ public record RunFacts(
                 false);
     }
 
-    /// Facts of a single run without reservations.
-    public RunFacts(
-            String workload,
-            String system,
-            String cluster,
-            int nodes,
-            int clients,
-            double rate,
-            long timeNanos,
-            long timeoutNanos,
-            int keys,
-            List<String> faults,
-            long seed,
-            @Nullable String bug,
-            boolean fsync,
-            boolean stopOnViolation,
-            List<String> checks,
-            long originNanos,
-            String startedAt,
-            String command) {
-        this(
-                workload,
-                system,
-                cluster,
-                nodes,
-                clients,
-                rate,
-                timeNanos,
-                timeoutNanos,
-                keys,
-                faults,
-                seed,
-                bug,
-                fsync,
-                stopOnViolation,
-                checks,
-                originNanos,
-                startedAt,
-                command,
-                List.of());
-    }
-
     /// Whether real programs ran in virtual time.
     @JsonIgnore
     public boolean isInVirtualTime() {

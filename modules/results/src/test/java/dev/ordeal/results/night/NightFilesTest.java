@@ -120,8 +120,17 @@ final class NightFilesTest {
                                 0,
                                 1.5,
                                 60,
-                                Map.of("operations", 1_000L))),
-                List.of(new Night.Seen("0011223344", "stale read", Night.State.GONE, 0, "")),
+                                Map.of("operations", 1_000L),
+                                Night.Tested.UNKNOWN)),
+                List.of(
+                        new Night.Seen(
+                                "0011223344",
+                                "stale read",
+                                Night.State.GONE,
+                                0,
+                                "",
+                                "0011223344",
+                                null)),
                 List.of());
     }
 }

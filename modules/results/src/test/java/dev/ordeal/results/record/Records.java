@@ -36,7 +36,8 @@ public final class Records {
                         checks,
                         0,
                         "2026-03-01T12:00:00+01:00",
-                        repeat));
+                        repeat,
+                        List.of()));
         Files.writeString(directory.history(), history);
         return directory;
     }

@@ -38,7 +38,8 @@ final class RunDirectoryTest {
                     List.of("commit"),
                     7,
                     "2026-03-01T12:00:00+01:00",
-                    "./ordeal run register --seed 42");
+                    "./ordeal run register --seed 42",
+                    List.of());
 
     @TempDir Path results;
 

@@ -41,6 +41,8 @@ public final class LoggedRun {
         }
     }
 
+    /// Adds a line to the history.
+    ///
     /// @param fields JSON with single quotes
     public void event(long at, String fields) {
         history.put(at, ("{'time':" + at * MILLI + "," + fields + "}").replace('\'', '"'));
@@ -142,7 +144,8 @@ public final class LoggedRun {
                         List.of(),
                         0,
                         "2026-03-01T01:00:00Z",
-                        "run");
+                        "run",
+                        List.of());
         History recorded =
                 TinyRun.history(directory.path(), String.join("\n", history.values()) + "\n");
         RunRecord plain = new RunRecord(recorded, List.of(), List.of(check), Expectations.none());

@@ -49,6 +49,7 @@ final class SamplePages {
                                                 new TreeMap<>(Map.of("search", 1)),
                                                 Duration.ofMinutes(1),
                                                 List.of(),
+                                                List.of(),
                                                 Map.of("steps", 1_204_331)))));
         Files.writeString(
                 folder.resolve("cut.html"),
@@ -69,7 +70,15 @@ final class SamplePages {
         RunDirectory directory = SampleRun.write(folder.resolve(name), shape);
         History history = SampleRun.history(directory);
         Judgement judgement = SampleRun.judge(history);
-        Reports.write(directory, directory.facts(), history, SampleRun.nodes(directory), judgement);
+        Reports.write(
+                directory,
+                directory.facts(),
+                ReportedRun.in(
+                        directory,
+                        directory.facts(),
+                        history,
+                        SampleRun.nodes(directory),
+                        judgement));
         Files.copy(
                 directory.report(),
                 folder.resolve(name + ".html"),

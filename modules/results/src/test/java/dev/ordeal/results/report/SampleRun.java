@@ -159,7 +159,8 @@ public final class SampleRun {
                 "./ordeal run register --faults partition,kill,pause --time "
                         + shape.seconds()
                         + "s --seed "
-                        + shape.seed());
+                        + shape.seed(),
+                List.of());
     }
 
     /// Finds the violations in the reads of each key directly: a read of a value that a later, finished write had replaced.
@@ -230,6 +231,7 @@ public final class SampleRun {
                         null,
                         new TreeMap<>(Map.of("distinct values", byKey.size())),
                         Duration.ofNanos(12_500_000),
+                        List.of(),
                         List.of(),
                         Map.of("keys", byKey.size()));
         Finding linearizable =

@@ -82,6 +82,7 @@ public final class TinyRun {
                                                 List.of("process 0's read of v1: the value is v2"),
                                                 List.of(),
                                                 true))),
+                        List.of(),
                         Map.of());
         return new Judgement(
                 List.of(
@@ -91,6 +92,7 @@ public final class TinyRun {
                                         "key x is not linearizable",
                                         List.of(
                                                 new Evidence(
+                                                        "",
                                                         "process 0 read x=v1 from n1 at 0.950 s, 46.0 ms after process 1's write of x=v2 was acknowledged",
                                                         List.of(1, 0, 2),
                                                         List.of(
@@ -111,7 +113,8 @@ public final class TinyRun {
                                                         List.of(
                                                                 new UnknownOutcome(
                                                                         3,
-                                                                        "process 0's write of y=v3 at n1 was committed at index 3 in term 2"))))),
+                                                                        "process 0's write of y=v3 at n1 was committed at index 3 in term 2")),
+                                                        List.of()))),
                                 List.of(),
                                 details),
                         new Finding(
@@ -127,6 +130,6 @@ public final class TinyRun {
 
     /// The details of a check of which only the time is known.
     static Details took(Duration time) {
-        return new Details(null, new TreeMap<>(), time, List.of(), Map.of());
+        return new Details(null, new TreeMap<>(), time, List.of(), List.of(), Map.of());
     }
 }

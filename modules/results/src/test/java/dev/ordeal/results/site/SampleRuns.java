@@ -57,6 +57,9 @@ final class SampleRuns {
                         system.equals("ordeal-raft")
                                 ? Map.of("elections", 4L + random.nextInt(9), "leaders", 4L)
                                 : Map.of(),
+                        Map.of(),
+                        false,
+                        Map.of(),
                         Map.of());
         return write(
                 results,
@@ -107,7 +110,8 @@ final class SampleRuns {
                 List.of("linearizable register"),
                 0,
                 summary.startedAt(),
-                "ordeal run " + summary.workload());
+                "ordeal run " + summary.workload(),
+                List.of());
     }
 
     private static OffsetDateTime at(int number) {

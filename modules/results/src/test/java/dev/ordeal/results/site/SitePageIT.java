@@ -63,7 +63,8 @@ final class SitePageIT {
                                             0,
                                             1,
                                             1,
-                                            Map.of("elections", 7L))),
+                                            Map.of("elections", 7L),
+                                            Night.Tested.UNKNOWN)),
                             List.of(),
                             List.of("elections fell by half"))
                     .write(results);
@@ -135,7 +136,15 @@ final class SitePageIT {
                         1,
                         "1 new",
                         List.of(),
-                        List.of(new Night.Seen("0123456789", "sold twice", Night.State.NEW, 1, "")),
+                        List.of(
+                                new Night.Seen(
+                                        "0123456789",
+                                        "sold twice",
+                                        Night.State.NEW,
+                                        1,
+                                        "",
+                                        "0123456789",
+                                        null)),
                         List.of())
                 .write(results);
         ResultsSite site = new ResultsSite(results);

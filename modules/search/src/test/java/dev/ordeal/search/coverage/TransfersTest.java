@@ -84,7 +84,7 @@ class TransfersTest {
     /// The load begins at 10, and n3 is down from 20 to 30.
     private static Transfers find(List<String> lines, Event... afterReturn) {
         HistoryInMemory log = new HistoryInMemory();
-        FaultRef kill = new FaultRef(0, "kill", "kill n3");
+        FaultRef kill = new FaultRef(0, "kill", "kill n3", "", "");
         log.nemesis(new PhaseEntered(10, RunPhase.LOAD));
         log.nemesis(new FaultInjected(20, kill, List.of("n3"), List.of(), List.of()));
         log.nemesis(new FaultLifted(30, kill, List.of("n3")));

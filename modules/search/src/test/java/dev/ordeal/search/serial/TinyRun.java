@@ -181,6 +181,7 @@ final class TinyRun {
                                     List.of(new Responses.Response(1, 1, status)),
                                     status == 200 ? null : ErrorKind.ofStatus(status),
                                     0,
+                                    "",
                                     ""));
                     if (status == 200) {
                         log.ok(

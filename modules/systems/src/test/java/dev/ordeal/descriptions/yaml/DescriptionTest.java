@@ -180,7 +180,8 @@ final class DescriptionTest {
                                 "stock",
                                 List.of("python3", "stock.py"),
                                 folder.toAbsolutePath(),
-                                /* waits= */ null, /* stackPorts= */ null));
+                                /* waits= */ null,
+                                /* stackPorts= */ null));
         assertThat(problems(GOOD + "checks: {queue: [a], Stock: [a], record: [a], mine: b}\n"))
                 .containsExactly(
                         "ordeal.yaml:11: there is already a check named queue: rename yours",

@@ -6,6 +6,7 @@ import dev.ordeal.virtual.kernel.process.ContainerOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,8 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ProcessOneIT {
     private static final int SIGTERM = 15;
     private static final long MINUTE = 60_000_000_000L;
-    private static final ContainerOptions PLAIN = new ContainerOptions(false, false, false);
-    private static final ContainerOptions INIT = new ContainerOptions(true, false, false);
+    private static final ContainerOptions PLAIN =
+            new ContainerOptions(false, false, false, Map.of());
+    private static final ContainerOptions INIT = new ContainerOptions(true, false, false, Map.of());
 
     @TempDir private Path folder;
 
@@ -130,7 +132,7 @@ final class ProcessOneIT {
         String script = "timeout 1 cat; echo $?; test -t 0";
 
         assertThat(run(PLAIN, script)).containsExactly("0", "exit code 1");
-        assertThat(run(new ContainerOptions(false, true, false), script))
+        assertThat(run(new ContainerOptions(false, true, false, Map.of()), script))
                 .containsExactly("124", "exit code 1");
     }
 
@@ -139,7 +141,7 @@ final class ProcessOneIT {
     void aTerminalKeepsItsSettingsAndItsLogHasNoColours() throws Exception {
         assertThat(
                         run(
-                                new ContainerOptions(false, false, true),
+                                new ContainerOptions(false, false, true, Map.of()),
                                 "stty -echo; stty | grep -o '.echo$'; (printf '\\033[1;31mpanic\\033[0m\\r\\n'; sleep 5) | timeout 1 sed ''& sleep 2; timeout 1 cat"))
                 .containsExactly("-echo", "panic", "exit code 124");
     }

@@ -310,7 +310,7 @@ final class RootFsIT {
     }
 
     private LinuxProgram startContainer(boolean init, String script) throws Exception {
-        machines.container = new ContainerOptions(init, false, false);
+        machines.container = new ContainerOptions(init, false, false, Map.of());
         LinuxProgram container = start("one", script);
         machines.container = null;
         machines.world.scheduler.run(Duration.ofSeconds(1).toNanos());

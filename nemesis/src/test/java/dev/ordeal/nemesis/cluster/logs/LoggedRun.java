@@ -87,7 +87,7 @@ final class LoggedRun {
     /// A fault that lasts for five seconds.
     void fault(String node, String kind) {
         NemesisEvent.FaultRef fault =
-                new NemesisEvent.FaultRef(NemesisEvent.FaultRef.NO_ID, kind, kind);
+                new NemesisEvent.FaultRef(NemesisEvent.FaultRef.NO_ID, kind, kind, "", "");
         history.nemesis(
                 new NemesisEvent.FaultInjected(tick(), fault, List.of(node), List.of(), List.of()));
         pass(5_000);

@@ -2,8 +2,8 @@ package dev.ordeal.applicationchecks.declared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
@@ -206,8 +206,7 @@ class DeclaredChecksTest {
                     .as("early: %s", run)
                     .isEqualTo(mayBeLate ? "undecided" : expected);
             assertThat(LateWork.pending(List.of(finding)).isPresent()).isEqualTo(mayBeLate);
-            assertThat(hadNothingToCheck(finding))
-                    .isEqualTo(expected.equals("undecided"));
+            assertThat(hadNothingToCheck(finding)).isEqualTo(expected.equals("undecided"));
 
             if (!reads.isEmpty()) {
                 History unread = run.history(reads, PATIENCE, random.nextInt(reads.size()));
@@ -215,8 +214,7 @@ class DeclaredChecksTest {
                         .as("unread: %s", run)
                         .isNotEqualTo("valid")
                         .isIn("undecided", expected);
-                assertThat(hadNothingToCheck(check.judge(unread, PATIENCE)))
-                        .isFalse();
+                assertThat(hadNothingToCheck(check.judge(unread, PATIENCE))).isFalse();
             }
         }
         assertThat(verdicts.get("valid")).isGreaterThan(HISTORIES / 10);
@@ -239,21 +237,25 @@ class DeclaredChecksTest {
     @Test
     void eachByItsValue() {
         compare(
-                check(new Each("buy"), false, List.of("value"), Map.of()),
+                check(new Each("buy", 0, false), false, List.of("value"), Map.of()),
                 hasTheRowsOfAWorld(call -> true, Call::value));
     }
 
     @Test
     void eachByAnIdThatOnlyAcknowledgedOperationsHave() {
         compare(
-                check(new Each("buy"), false, List.of("id"), Map.of()),
+                check(new Each("buy", 0, false), false, List.of("id"), Map.of()),
                 hasTheRowsOfAWorld(call -> call.outcome == Outcome.OK, Call::value));
     }
 
     @Test
     void eachByARowThatOperationsShare() {
         compare(
-                check(new Each("buy"), true, List.of(), Map.of("/seat", "{seat}", "/f", "buy")),
+                check(
+                        new Each("buy", 0, false),
+                        true,
+                        List.of(),
+                        Map.of("/seat", "{seat}", "/f", "buy")),
                 hasTheRowsOfAWorld(call -> true, call -> List.of(call.key, call.seat)));
     }
 
@@ -279,14 +281,14 @@ class DeclaredChecksTest {
     @Test
     void uniqueForEachKey() {
         compare(
-                check(new Unique(List.of("/seat"), ""), true, List.of(), Map.of()),
+                check(new Unique(List.of("/seat"), "", 0), true, List.of(), Map.of()),
                 (run, areLate) -> haveDifferentSeats(run.table));
     }
 
     @Test
     void uniqueInResults() {
         compare(
-                check(new Unique(List.of("/key", "/seat"), "buy"), false, List.of(), Map.of()),
+                check(new Unique(List.of("/key", "/seat"), "buy", 0), false, List.of(), Map.of()),
                 (run, areLate) ->
                         run.worlds(false).stream()
                                 .anyMatch(world ->
@@ -351,7 +353,7 @@ class DeclaredChecksTest {
     void evidenceNamesTheRowsTheirOperationsAndTheRead() {
         Verdict verdict =
                 ofTwoBuysOfOneSeat(
-                        check(new Unique(List.of("/seat"), ""), false, List.of(), Map.of()));
+                        check(new Unique(List.of("/seat"), "", 0), false, List.of(), Map.of()));
         assertThat(verdict.sentence())
                 .contains("mine: seat 7 is there 2 times", "\"id\":100", "\"id\":102");
         assertThat(((Verdict.Violated) verdict).evidence().getFirst().operations())
@@ -362,9 +364,13 @@ class DeclaredChecksTest {
     void aMistypedNameIsNeverValid() {
         assertThat(
                         List.of(
-                                check(new Unique(List.of("/sead"), ""), false, List.of(), Map.of()),
+                                check(
+                                        new Unique(List.of("/sead"), "", 0),
+                                        false,
+                                        List.of(),
+                                        Map.of()),
                                 check(new NoRows("select"), false, List.of(), Map.of("/sead", "7")),
-                                check(new Each("buy"), false, List.of("sead"), Map.of()),
+                                check(new Each("buy", 0, false), false, List.of("sead"), Map.of()),
                                 check(
                                         new Total(
                                                 new TreeMap<>(Map.of("buy", "0")),
@@ -381,6 +387,6 @@ class DeclaredChecksTest {
     }
 
     private static boolean hadNothingToCheck(Finding finding) {
- return finding.isUndecidedBecause(UndecidedReason.NOTHING_TO_CHECK);
-}
+        return finding.isUndecidedBecause(UndecidedReason.NOTHING_TO_CHECK);
+    }
 }

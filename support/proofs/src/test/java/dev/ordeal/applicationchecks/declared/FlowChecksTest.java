@@ -112,7 +112,8 @@ class FlowChecksTest {
             long process = 0;
             for (Flow flow : flows) {
                 if (flow.isAfterCrash) {
-                    NemesisEvent.FaultRef kill = new NemesisEvent.FaultRef(1, "kill", "kill");
+                    NemesisEvent.FaultRef kill =
+                            new NemesisEvent.FaultRef(1, "kill", "kill", "", "");
                     log.nemesis(
                             new NemesisEvent.FaultInjected(
                                     ++time, kill, List.of("db"), List.of(), List.of()));
@@ -214,7 +215,7 @@ class FlowChecksTest {
         Set<String> lines = new HashSet<>();
         runs(false)
                 .forEach(run -> {
-                    Verdict verdict = run.judge(check(new Each("buy"), Map.of()));
+                    Verdict verdict = run.judge(check(new Each("buy", 0, false), Map.of()));
                     boolean hasTwoRows =
                             run.table.stream().map(Row::ref).distinct().count() < run.table.size();
                     boolean wasNotFound =
@@ -244,11 +245,14 @@ class FlowChecksTest {
     void aCorrectServerIsValidWhicheverStepCreatesTheRow() {
         runs(true)
                 .forEach(run -> {
-                    assertThat(run.judge(check(new Each("buy"), Map.of())).label())
+                    assertThat(run.judge(check(new Each("buy", 0, false), Map.of())).label())
                             .as("%s", run)
                             .isEqualTo("valid");
                     assertThat(
-                                    run.judge(check(new Unique(List.of("/order"), "buy"), Map.of()))
+                                    run.judge(
+                                                    check(
+                                                            new Unique(List.of("/order"), "buy", 0),
+                                                            Map.of()))
                                             .label())
                             .as("%s", run)
                             .isEqualTo("valid");
@@ -285,7 +289,7 @@ class FlowChecksTest {
             table.put(id, new Row(id, flows.getLast().ref));
         }
         return new Run(1, flows, Set.copyOf(table.values()))
-                .judge(check(new Each("buy"), Map.of()))
+                .judge(check(new Each("buy", 0, false), Map.of()))
                 .label();
     }
 

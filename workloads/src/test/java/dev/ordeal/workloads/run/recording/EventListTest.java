@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 final class EventListTest {
     private static final Responses RESPONSES =
-            new Responses(503, List.of(new Responses.Response(1, 1, 503)), null, 2, "");
+            new Responses(503, List.of(new Responses.Response(1, 1, 503)), null, 2, "", "");
 
     private static final List<Result> RESULTS =
             List.of(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.reach.Goal;
+import dev.ordeal.checker.reach.Probing;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.sim.VirtualTime;
@@ -18,7 +19,7 @@ final class RecorderTest {
     void anAnswerThatIsRecordedAfterAnAnnotationIsNotDatedBeforeIt() {
         VirtualTime time = new VirtualTime();
         HistoryInMemory log = new HistoryInMemory();
-        Goal goal = new Goal(List.of(), Goal.Answers.READS_AND_WRITES, 1_000, true);
+        Goal goal = new Goal(List.of(), Goal.Answers.READS_AND_WRITES, 1_000, true, Probing.NONE);
         Recorder recorder = new Recorder(log, time, 0, goal);
         Operation write = Operation.write("k1", "v");
         recorder.invoke(0, write, "n1", Optional.empty());

@@ -217,7 +217,7 @@ final class CoreInvariantsTest {
         observe(N2, new Event.Tick(SETTINGS.electionTicksMax()), List.of());
         observe(
                 N2,
-                new Event.Receive(N1, new Message.RequestVote(1, Position.START)),
+                new Event.Receive(N1, new Message.RequestVote(1, Position.START, false)),
                 List.of(new Effect.Send(N1, new Message.Vote(1, false))));
         assertThat(breaches.any()).isFalse();
         observe(N2, new Event.Tick(2), List.of());

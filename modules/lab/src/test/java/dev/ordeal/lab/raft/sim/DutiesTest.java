@@ -95,7 +95,7 @@ final class DutiesTest {
 
     private void tick(int times) {
         for (int i = 0; i < times; i++) {
-            answer(step(new Event.Tick()));
+            answer(step(new Event.Tick(1)));
         }
     }
 
@@ -138,7 +138,7 @@ final class DutiesTest {
         lead();
         propose(3);
         for (int i = 0; i < 45 * SETTINGS.heartbeatTicks(); i++) {
-            for (Effect effect : step(new Event.Tick())) {
+            for (Effect effect : step(new Event.Tick(1))) {
                 if (effect instanceof Effect.Send(var to, Message.AppendEntries append)) {
                     answer(List.of(effect));
                     if (to.equals(N3)) {
@@ -237,7 +237,7 @@ final class DutiesTest {
         step(new Event.Receive(N2, new Message.PreVote(0, 0, true)));
         step(new Event.Receive(N2, new Message.Vote(1, true)));
         for (int i = 0; i < 45 * SETTINGS.heartbeatTicks(); i++) {
-            for (Effect effect : step(new Event.Tick())) {
+            for (Effect effect : step(new Event.Tick(1))) {
                 if (effect instanceof Effect.Send(var to, Message.AppendEntries append)) {
                     long previous = append.previous().index();
                     step(
@@ -270,7 +270,7 @@ final class DutiesTest {
         duties = duties(SETTINGS);
         lead();
         for (int i = 0; i <= SETTINGS.electionTicksMax() + 1; i++) {
-            step(new Event.Tick());
+            step(new Event.Tick(1));
         }
         assertBroken("a leader without a quorum steps down");
     }
@@ -322,7 +322,7 @@ final class DutiesTest {
         var chunk =
                 new Message.InstallSnapshot(
                         1, new Position(index, 1), core.members(), 0, Bytes.EMPTY, false, 0);
-        duties.stepped(new Event.Tick(), new Effect.Send(N3, chunk));
+        duties.stepped(new Event.Tick(1), new Effect.Send(N3, chunk));
     }
 
     @Test
@@ -331,7 +331,7 @@ final class DutiesTest {
         step(new Event.TransferLeadership(7, N3));
         propose(1);
         assertThat(breaches.any()).isFalse();
-        duties.stepped(new Event.Tick(), new Effect.Accepted(8, 2, 1));
+        duties.stepped(new Event.Tick(1), new Effect.Accepted(8, 2, 1));
         assertBroken("a leader that hands over accepts no commands");
     }
 
@@ -365,7 +365,7 @@ final class DutiesTest {
     void aConfirmedTransferHasHappened() {
         lead();
         step(new Event.TransferLeadership(7, N3));
-        duties.stepped(new Event.Tick(), new Effect.TransferEnded(7, true));
+        duties.stepped(new Event.Tick(1), new Effect.TransferEnded(7, true));
         assertBroken("what is confirmed to an operator is done");
     }
 
@@ -375,7 +375,7 @@ final class DutiesTest {
         step(new Event.ChangeMembership(7, new Change.Remove(N3)));
         assertThat(breaches.any()).isFalse();
         step(new Event.ChangeMembership(8, new Change.Remove(N2)));
-        duties.stepped(new Event.Tick(), new Effect.MembershipChanged(8, core.members()));
+        duties.stepped(new Event.Tick(1), new Effect.MembershipChanged(8, core.members()));
         assertBroken("what is confirmed to an operator is done");
     }
 
@@ -384,7 +384,7 @@ final class DutiesTest {
         lead();
         answer(step(new Event.ChangeMembership(7, new Change.Remove(N3))));
         duties.stepped(new Event.ChangeMembership(8, new Change.Remove(N3)));
-        duties.stepped(new Event.Tick(), new Effect.MembershipUnknown(8));
+        duties.stepped(new Event.Tick(1), new Effect.MembershipUnknown(8));
         assertBroken("what is done is confirmed to an operator");
     }
 
@@ -418,7 +418,7 @@ final class DutiesTest {
     @Test
     void aLeaderHandsOverOnlyWhenItIsAsked() {
         lead();
-        duties.stepped(new Event.Tick(), new Effect.Send(N3, new Message.TimeoutNow(1)));
+        duties.stepped(new Event.Tick(1), new Effect.Send(N3, new Message.TimeoutNow(1)));
         assertBroken("a leader hands over when it is asked");
     }
 

@@ -80,7 +80,7 @@ final class LeadingTest {
         step(new Event.ChangeMembership(1, new Change.Remove(N2)));
         for (int tick = 0; tick < SETTINGS.electionTicksMax() - 2; tick++) {
             confirms(N3);
-            step(new Event.Tick());
+            step(new Event.Tick(1));
         }
         NodeId learner = new NodeId("n4");
         step(new Event.ChangeMembership(2, new Change.Add(learner, Addresses.UNKNOWN)));
@@ -91,7 +91,7 @@ final class LeadingTest {
         confirms(N3);
         assertThat(server.changes).hasSize(3);
         for (int tick = 0; tick < 2 * SETTINGS.electionTicksMax(); tick++) {
-            step(new Event.Tick());
+            step(new Event.Tick(1));
         }
 
         assertThat(core.role()).isEqualTo(Role.LEADER);

@@ -78,7 +78,7 @@ final class ReadingTest {
 
     private void removeTheFollower() {
         step(new Event.ChangeMembership(8, new Change.Remove(N2)));
-        step(new Event.Tick());
+        step(new Event.Tick(1));
     }
 
     @Test
@@ -90,7 +90,7 @@ final class ReadingTest {
     @Test
     void aReadThatWaitsForNobodyBreaksARule() {
         isLost = effect -> effect instanceof Effect.ReadReady;
-        step(new Event.Tick());
+        step(new Event.Tick(1));
         assertThat(breaches.any()).isFalse();
         removeTheFollower();
         assertThat(breaches.first().join().rule())

@@ -1,9 +1,6 @@
 package dev.ordeal.results.report.files;
 
-import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.VerdictJson;
-import dev.ordeal.checker.commit.NodeStreams;
-import dev.ordeal.checker.history.History;
 import dev.ordeal.results.page.RawFiles;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;

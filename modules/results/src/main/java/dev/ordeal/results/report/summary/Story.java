@@ -3,11 +3,8 @@ package dev.ordeal.results.report.summary;
 import static dev.ordeal.results.report.Descriptions.at;
 import static dev.ordeal.results.report.Descriptions.what;
 
-import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeFact;
-import dev.ordeal.checker.commit.NodeStreams;
-import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.MessagePlanned;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;

@@ -3,6 +3,7 @@ package dev.ordeal.results.report.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.SampleRun;
 import dev.ordeal.results.report.TinyRun;
 import java.nio.file.Path;
@@ -34,10 +35,10 @@ final class RunSummaryTest {
                         + String.join("", leaders)
                         + event(2_000, "phase", "{\"phase\":\"end\"}");
         RunFacts facts = SampleRun.facts(SampleRun.Shape.small());
- var run = new ReportedRun(facts, TinyRun.history(folder, lines), List.of(), TinyRun.judgement());
- return Objects.requireNonNull(RunSummary.of(facts, run)
-                                .figures())
-                .leaderlessNanos();
+        var run =
+                new ReportedRun(
+                        facts, TinyRun.history(folder, lines), List.of(), TinyRun.judgement());
+        return Objects.requireNonNull(RunSummary.of(facts, run).figures()).leaderlessNanos();
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.report.Descriptions;
 import dev.ordeal.results.report.Page;
+import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.SampleRun;
 import dev.ordeal.results.report.files.Reports;
 import java.io.IOException;
@@ -37,7 +38,10 @@ final class HtmlReportTest {
         RunDirectory run = SampleRun.write(results, shape);
         History history = SampleRun.history(run);
         Judgement judgement = SampleRun.judge(history);
-        Reports.write(run, run.facts(), ReportedRun.in(run, run.facts(), history, SampleRun.nodes(run), judgement));
+        Reports.write(
+                run,
+                run.facts(),
+                ReportedRun.in(run, run.facts(), history, SampleRun.nodes(run), judgement));
         return new Page(Files.readString(run.report()), history, judgement);
     }
 

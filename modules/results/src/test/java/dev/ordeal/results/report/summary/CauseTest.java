@@ -135,7 +135,8 @@ final class CauseTest {
                         List.of(),
                         0,
                         "2026-03-01T01:00:00Z",
-                        "run");
+                        "run",
+                        List.of());
         History recorded = TinyRun.history(folder, String.join("\n", history.values()) + "\n");
         Judgement judgement =
                 new Judgement(

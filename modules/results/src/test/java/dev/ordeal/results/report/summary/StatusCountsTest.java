@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The statuses, the warnings and the check `no_errors` of a run whose one fault lasts from second 10 to 12.
 final class StatusCountsTest {
     private static final long SECOND = 1_000_000_000L;
-    private static final FaultRef KILL = new FaultRef(0, "kill", "kill one");
+    private static final FaultRef KILL = new FaultRef(0, "kill", "kill one", "", "");
 
     @TempDir private Path directory;
     private final HistoryInMemory log = new HistoryInMemory();
@@ -62,7 +62,7 @@ final class StatusCountsTest {
         log.responded(
                 nanos,
                 process,
-                new Responses(status, all, isError ? ErrorKind.ofStatus(status) : null, 0, ""));
+                new Responses(status, all, isError ? ErrorKind.ofStatus(status) : null, 0, "", ""));
         if (isError) {
             log.info(nanos, process, "buy", "k1", "HTTP " + status);
         } else if (status == 409) {
@@ -144,6 +144,7 @@ final class StatusCountsTest {
                         List.of(new Responses.Response(1, 1, 421)),
                         ErrorKind.REJECTED,
                         0,
+                        "",
                         ""));
         log.fail(2 * SECOND, process, "buy", "k1", "HTTP 421");
         buy(3, 422);

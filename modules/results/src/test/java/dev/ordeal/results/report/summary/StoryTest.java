@@ -12,6 +12,7 @@ import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.TinyRun;
 import dev.ordeal.results.report.html.HtmlReport;
 import dev.ordeal.results.report.text.TextReport;
@@ -48,7 +49,8 @@ public final class StoryTest {
                 List.of("linearizable register"),
                 0,
                 "2026-03-01T12:00:00+01:00",
-                "./ordeal replay plan.json");
+                "./ordeal replay plan.json",
+                List.of());
     }
 
     private static Applied applied(
@@ -283,7 +285,8 @@ public final class StoryTest {
                 .doesNotContain("What led up to it");
     }
 
-    private static List<String> tellStory(RunFacts facts, History history, List<NodeStreams> nodes, Judgement judgement) {
- return new ReportedRun(facts, history, nodes, judgement).story();
-}
+    private static List<String> tellStory(
+            RunFacts facts, History history, List<NodeStreams> nodes, Judgement judgement) {
+        return new ReportedRun(facts, history, nodes, judgement).story();
+    }
 }

@@ -63,7 +63,8 @@ final class TimingTableTest {
                     List.of(),
                     ORIGIN,
                     "2026-01-01T00:00:00Z",
-                    "./ordeal run register");
+                    "./ordeal run register",
+                    List.of());
 
     private static NodeEvent.Started started(int life, long at, long term, long lastIndex) {
         return new NodeEvent.Started(

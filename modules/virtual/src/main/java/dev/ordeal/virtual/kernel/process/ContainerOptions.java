@@ -9,8 +9,4 @@ import java.util.Map;
 /// @param tty whether the standard streams are a terminal
 /// @param ulimits the limits that it has in place of the defaults
 public record ContainerOptions(
-        boolean init, boolean stdinOpen, boolean tty, Map<Rlimit, Rlimit.Limit> ulimits) {
-    public ContainerOptions(boolean init, boolean stdinOpen, boolean tty) {
-        this(init, stdinOpen, tty, Map.of());
-    }
-}
+        boolean init, boolean stdinOpen, boolean tty, Map<Rlimit, Rlimit.Limit> ulimits) {}
