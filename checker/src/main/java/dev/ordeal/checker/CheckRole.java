@@ -1,6 +1,5 @@
 package dev.ordeal.checker;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.nodes.Invariants;
 import dev.ordeal.checker.nodes.NodeChecks;
 import dev.ordeal.checker.nodes.NodeFailures;
@@ -12,7 +11,6 @@ import java.util.Collection;
 import java.util.List;
 
 /// What a check looks at. Searches and triage decide by this, and not by its name.
-@Internal
 public enum CheckRole {
     /// Crashes, failures in logs, and the assertions of the nodes.
     NODES,

@@ -1,6 +1,5 @@
 package dev.ordeal.checker;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
@@ -9,7 +8,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// What a check has compared. It needed some of each unit: with a zero among its counts, it could not have failed.
-@Internal
 public record Compared(SortedMap<Unit, Long> counts) {
     public enum Unit {
         OPERATION,

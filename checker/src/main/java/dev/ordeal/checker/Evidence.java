@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.UnknownOutcome;
 import dev.ordeal.checker.failure.FailureSite;
@@ -99,7 +98,6 @@ public record Evidence(
                 atNanos);
     }
 
-    @Internal
     public Evidence withRows(@Nullable OffendingRows others) {
         return new Evidence(
                 kind,
@@ -114,7 +112,6 @@ public record Evidence(
                 atNanos);
     }
 
-    @Internal
     public Evidence withNodeFacts(List<NodeFact> facts) {
         return new Evidence(
                 kind,
@@ -158,7 +155,6 @@ public record Evidence(
     }
 
     /// Its kind, or else its rule; empty if it has neither. Pieces with the same symptom are similar.
-    @Internal
     public String symptom() {
         return kind.isEmpty() ? rule : kind;
     }

@@ -1,6 +1,5 @@
 package dev.ordeal.checker;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.nodes.NodeChecks;
 import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.checker.sufficiency.Assumptions;
@@ -86,23 +85,19 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
     }
 
     /// Whether it compares the logs that the nodes applied.
-    @Internal
     public boolean isAboutCommits() {
         return check.equals(NodeChecks.COMMIT);
     }
 
     /// Whether it compares the leaders and votes of the terms.
-    @Internal
     public boolean isAboutElections() {
         return check.equals(NodeChecks.ELECTION);
     }
 
-    @Internal
     public Finding withWarnings(List<String> warnings) {
         return new Finding(check, verdict, rules, details.withWarnings(warnings));
     }
 
-    @Internal
     public Finding comparing(Compared compared) {
         return new Finding(check, verdict, rules, details.withCompared(compared));
     }
@@ -135,7 +130,6 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
     }
 
     /// Whether nobody asked for this check, and the run gave it nothing to compare. It neither holds nor spoils the verdict.
-    @Internal
     public boolean isNotExercised() {
         return verdict instanceof Verdict.Valid
                 && details.compared() != null
@@ -143,7 +137,6 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
     }
 
     /// The same finding in other words.
-    @Internal
     public Finding withSentence(String sentence) {
         Verdict reworded =
                 switch (verdict) {
@@ -157,7 +150,6 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
         return new Finding(check, reworded, rules, details);
     }
 
-    @Internal
     public Finding withFigure(String name, Object value) {
         return new Finding(check, verdict, rules, details.withFigure(name, value));
     }

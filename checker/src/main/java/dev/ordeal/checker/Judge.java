@@ -1,6 +1,5 @@
 package dev.ordeal.checker;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.commit.Committed;
@@ -187,7 +186,6 @@ public final class Judge {
     }
 
     /// Returns the check that a record is linearizable by a model that has no registered name.
-    @Internal
     public Check linearizable(Model<?> model) {
         String name = LinearizableCheck.PREFIX + Models.distinctName(model);
         return Check.of(

@@ -1,6 +1,5 @@
 package dev.ordeal.checker;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.judge.IncidentReview;
 import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.checker.reach.TestedMistake;
@@ -26,7 +25,6 @@ public record Judgement(List<Finding> findings) {
     }
 
     /// The same findings, with the violation of this check before the other violations.
-    @Internal
     public Judgement startingWith(String check) {
         List<Finding> violated = violated();
         List<Finding> reordered = new ArrayList<>(findings);
@@ -45,7 +43,6 @@ public record Judgement(List<Finding> findings) {
     }
 
     /// Whether a node has ended by itself, without an excuse.
-    @Internal
     public boolean hasEndedNode() {
         return violated().stream()
                 .anyMatch(finding ->
@@ -54,7 +51,6 @@ public record Judgement(List<Finding> findings) {
     }
 
     /// For each entry of `--faults`, the number of strikes that counted; empty if the record does not have the entries.
-    @Internal
     public Map<String, Long> countedFaults() {
         Map<String, Long> counted = new TreeMap<>();
         if (figureOfRun(Assumptions.COUNTED) instanceof Map<?, ?> faults) {
@@ -65,7 +61,6 @@ public record Judgement(List<Finding> findings) {
     }
 
     /// How far the run has tested each mistake that its checks exist to catch; empty for a workload of the user, and if the history has no goal.
-    @Internal
     public List<TestedMistake> mistakes() {
         return figureOfRun(Assumptions.MISTAKES) instanceof List<?> figures
                 ? figures.stream()
@@ -75,7 +70,6 @@ public record Judgement(List<Finding> findings) {
     }
 
     /// The sentences for what the run lacks, apart from the first, which is that of its finding.
-    @Internal
     public List<String> furtherGaps() {
         return figureOfRun(Assumptions.GAPS) instanceof List<?> sentences
                 ? sentences.stream().skip(1).map(String::valueOf).toList()
@@ -83,12 +77,10 @@ public record Judgement(List<Finding> findings) {
     }
 
     /// Whether the load ended before its planned time.
-    @Internal
     public boolean wasCutShort() {
         return Boolean.TRUE.equals(figureOfRun(Assumptions.STOPPED_EARLY));
     }
 
-    @Internal
     public PlanCounts planCounts() {
         return new PlanCounts(
                 countOfRun(Assumptions.PLANNED_OPERATIONS),
@@ -102,7 +94,6 @@ public record Judgement(List<Finding> findings) {
     }
 
     /// A sentence for each failure of the run's environment.
-    @Internal
     public List<String> incidents() {
         return figureOfRun(IncidentReview.INCIDENTS) instanceof List<?> sentences
                 ? sentences.stream().map(String::valueOf).toList()
@@ -110,7 +101,6 @@ public record Judgement(List<Finding> findings) {
     }
 
     /// Says that an overloaded machine has slowed the run down; empty if it has not.
-    @Internal
     public Optional<String> slowdown() {
         return Optional.ofNullable(figureOfRun(IncidentReview.SLOWDOWN)).map(String::valueOf);
     }

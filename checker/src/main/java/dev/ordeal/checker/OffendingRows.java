@@ -1,6 +1,5 @@
 package dev.ordeal.checker;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.List;
 
 /// The rows that violate a check, for a report that shows them as a table and traces their values.
@@ -9,7 +8,6 @@ import java.util.List;
 /// @param seen what it got, without the rows: `the query found 2 rows`
 /// @param first the first few rows, each as a JSON text; none if a row is missing
 /// @param count the number of all of them
-@Internal
 public record OffendingRows(String expected, String seen, List<String> first, int count) {
     private static final int MAX_KEPT = 5;
 

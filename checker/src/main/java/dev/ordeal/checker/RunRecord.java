@@ -1,6 +1,5 @@
 package dev.ordeal.checker;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.commit.ClusterFacts;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
@@ -64,7 +63,6 @@ public record RunRecord(
     }
 
     /// The facts about the nodes, from whichever source the record has.
-    @Internal
     public ClusterFacts facts() {
         return nodes.isEmpty()
                 ? ClusterFacts.logged(history, logged, expectations.originNanos())
@@ -77,7 +75,6 @@ public record RunRecord(
 
     /// What the run has reached of its goal; empty if it has none. Unlike the history alone, the logs may show that a
     /// strike missed the leader.
-    @Internal
     public Optional<Reach> reach() {
         NavigableMap<Long, String> leaders = new TreeMap<>();
         for (NodeStreams node : logged) {

@@ -1,13 +1,11 @@
 package dev.ordeal.checker;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.commit.CommitRules;
 import dev.ordeal.checker.commit.Divergence;
 import java.util.Set;
 
 /// How much a violation matters to the users of a system, the worst first. What a client lost or saw comes before what only the nodes
 /// recorded.
-@Internal
 public enum Severity {
     LOST_DATA,
     WRONG_ANSWER,

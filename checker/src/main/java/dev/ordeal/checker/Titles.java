@@ -1,6 +1,5 @@
 package dev.ordeal.checker;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.nodes.RepeatedAnswers;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,7 +9,6 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// Says what went wrong when a rule is broken. The name of a rule says what should hold, and never changes, because bug ids contain it.
-@Internal
 public final class Titles {
     private static final Map<String, String> BY_RULE = new HashMap<>();
 

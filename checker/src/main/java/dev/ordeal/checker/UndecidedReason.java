@@ -1,9 +1,6 @@
 package dev.ordeal.checker;
 
-import dev.ordeal.checker.api.Internal;
-
 /// Why a check is undecided. Code decides by this; the verdict's sentence is only for people.
-@Internal
 public enum UndecidedReason {
     /// The check read all that it needs, but the load left it nothing to compare.
     NOTHING_TO_CHECK,

@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -14,7 +13,6 @@ public record Link(NodeId from, NodeId to) implements Comparable<Link> {
     }
 
     /// Both directions between each two of these nodes.
-    @Internal
     public static List<Link> among(Collection<NodeId> nodes) {
         List<Link> links = new ArrayList<>();
         for (NodeId from : nodes) {

@@ -1,6 +1,5 @@
 package dev.ordeal.checker.commit;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.linear.Descriptions;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -17,10 +16,10 @@ public record Applied(
         String node, int incarnation, long nanos, Entry entry, @Nullable String line) {
     /// The kind of an entry that is only known from a line of a node's log. Its `op` is the text that stands for it, and its term is 0
     /// if the line has none.
-    @Internal public static final String LOGGED = "logged";
+    public static final String LOGGED = "logged";
 
     /// The result of a logged entry, if the description promises that duplicates of a write are not logged.
-    @Internal public static final String NO_DUPLICATE = "no duplicate";
+    public static final String NO_DUPLICATE = "no duplicate";
 
     public Applied(String node, int incarnation, long nanos, Entry entry) {
         this(node, incarnation, nanos, entry, null);
@@ -65,7 +64,6 @@ public record Applied(
         }
 
         /// The same without its effect.
-        @Internal
         public String request() {
             if (kind.equals(LOGGED)) {
                 String text =
@@ -93,7 +91,6 @@ public record Applied(
         return entry.term;
     }
 
-    @Internal
     public boolean hasTerm() {
         return entry.term != 0 || !entry.kind.equals(LOGGED);
     }
@@ -108,7 +105,6 @@ public record Applied(
     }
 
     /// Whether the node went on from a snapshot that ends with this entry.
-    @Internal
     public boolean isSnapshot() {
         return entry.kind.equals("snapshot");
     }

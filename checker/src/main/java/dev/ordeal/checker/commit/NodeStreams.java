@@ -4,7 +4,6 @@ import static dev.ordeal.checker.io.Json.JSON;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.HistoryFormatException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -34,11 +33,11 @@ public record NodeStreams(
         List<String> notes,
         List<String> damages) {
     /// The file with the entries and events that Ordeal took from the lines of a node's log.
-    @Internal public static final String LOGGED = "logged.jsonl";
+    public static final String LOGGED = "logged.jsonl";
 
     /// The file with the nanoseconds by which the node's monotonic clock was ahead of Ordeal's. It exists only if the node
     /// ran on another kernel, as in the virtual machine of a Docker engine.
-    @Internal public static final String CLOCK_AHEAD = "monotonic-ahead";
+    public static final String CLOCK_AHEAD = "monotonic-ahead";
 
     public NodeStreams {
         applied = applied instanceof AppliedRecords ? applied : List.copyOf(applied);
@@ -80,7 +79,6 @@ public record NodeStreams(
     /// The same for one of several nodes.
     ///
     /// @param shared the entries of the other nodes, to which it adds its own, so that equal entries take memory only once
-    @Internal
     public static NodeStreams read(
             String node, Path directory, Map<Applied.Entry, Applied.Entry> shared) {
         List<String> notes = new ArrayList<>();
@@ -110,7 +108,6 @@ public record NodeStreams(
     /// Reads [#LOGGED], which has lines of both kinds. Unlike the records of a node itself, they need not be complete.
     ///
     /// @throws HistoryFormatException as [#read] does
-    @Internal
     public static NodeStreams readLogged(String node, Path directory) {
         List<Applied> applied = new ArrayList<>();
         List<NodeEvent> events = new ArrayList<>();

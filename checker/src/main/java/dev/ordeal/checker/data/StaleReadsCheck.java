@@ -6,7 +6,6 @@ import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Severity;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -32,7 +31,6 @@ import java.util.stream.IntStream;
 
 /// Checks a store whose reads may lag: `stale-reads register`. Changes are linearizable, a read returns a state that its
 /// key had before the read ended, and in the [final reads][FinalAnswers] all nodes return the same, latest state.
-@Internal
 public final class StaleReadsCheck {
     public static final String LEVEL = "stale-reads";
     public static final List<String> MODELS = List.of("register", "cas-register", "kv", "kv-lists");

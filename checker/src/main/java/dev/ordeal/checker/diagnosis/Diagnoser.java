@@ -1,11 +1,9 @@
 package dev.ordeal.checker.diagnosis;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 
 /// Diagnoses the violations of one history. It remembers what it has learned about the whole history, so that thousands of
 /// violated keys do not each cost a pass over it. Not thread-safe.
-@Internal
 public final class Diagnoser {
     private final History history;
     private final LossOrLag lossOrLag;

@@ -1,6 +1,5 @@
 package dev.ordeal.checker.events;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 /// @param afterNanos when the system had recovered
 /// @param readsNanos when its reads were due
 /// @param hadAbort whether a database aborted a transaction meanwhile, after a deadlock or a serialization failure. Only races note that
-@Internal
 public record EpisodeRecord(
         int number,
         String purpose,

@@ -1,6 +1,5 @@
 package dev.ordeal.checker.events;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
@@ -16,7 +15,6 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /// The HTTP operations of a run, each with its status and with how it relates to the faults. The reads of checks are left out.
-@Internal
 public final class HttpOutcomes {
     /// The history has a fault from when it is in force, and injecting it into real nodes takes time.
     private static final long INJECTION_NANOS = 1_000_000_000L;

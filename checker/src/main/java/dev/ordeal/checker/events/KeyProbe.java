@@ -1,6 +1,5 @@
 package dev.ordeal.checker.events;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import java.util.LinkedHashMap;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param timeNanos when the last attempt ended
 /// @param error of the last attempt; null if it was answered
-@Internal
 public record KeyProbe(
         long timeNanos, String operation, String key, int attempts, @Nullable String error) {
     public static final String EVENT = "key-probe";

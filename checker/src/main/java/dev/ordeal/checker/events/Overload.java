@@ -1,6 +1,5 @@
 package dev.ordeal.checker.events;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import java.util.Locale;
@@ -12,7 +11,6 @@ import java.util.TreeMap;
 ///
 /// @param waitingPercent of the time in which the runner had work to do, the part in which it waited for a CPU
 /// @param rate the operations per second that fit the share of the CPUs which the run got
-@Internal
 public record Overload(long waitingPercent, long rate) {
     private static final String EVENT = "overloaded";
 

@@ -1,6 +1,5 @@
 package dev.ordeal.checker.events;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import java.util.ArrayList;
@@ -12,7 +11,6 @@ import java.util.TreeMap;
 ///
 /// @param version in words, such as `old version, 3.4.14`
 /// @param isLast whether it completes the upgrade
-@Internal
 public record VersionChange(long timeNanos, List<String> nodes, String version, boolean isLast) {
     private static final String EVENT = "version";
 

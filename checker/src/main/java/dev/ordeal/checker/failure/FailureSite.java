@@ -1,6 +1,5 @@
 package dev.ordeal.checker.failure;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.Objects;
 
 /// What failed, and where, in terms that two runs with the same bug share. It has no line numbers, so moving code does not change it.
@@ -9,7 +8,6 @@ import java.util.Objects;
 /// @param error its kind, such as `KeyError` or `exit code 139 (SIGSEGV)`
 /// @param frame the function of the program's own code, or the test; empty if the output names none
 /// @param message empty unless error and frame say too little
-@Internal
 public record FailureSite(String service, String error, String frame, String message) {
     public FailureSite {
         Objects.requireNonNull(service);

@@ -1,13 +1,11 @@
 package dev.ordeal.checker.history;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /// A copy of some operations of a history, in which they may begin earlier than they did. Only the order of its events
 /// has a meaning; its times and processes have none.
-@Internal
 public final class Backdated {
     /// In place of a rank: the operation is not copied.
     public static final int LEFT_OUT = -1;

@@ -1,12 +1,10 @@
 package dev.ordeal.checker.history;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Marks a strike that deletes the data of its nodes. The kind of a fault that a user has defined does not tell that.
-@Internal
 public final class DataLoss {
 
     private static final String EVENT = "data-loss";

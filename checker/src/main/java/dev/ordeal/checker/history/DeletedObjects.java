@@ -1,6 +1,5 @@
 package dev.ordeal.checker.history;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -8,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The keys whose object is gone: some kind of operation has failed because it does not exist, and has not succeeded on it since. The
 /// runner and the check of progress must agree on them.
-@Internal
 public final class DeletedObjects {
     private final Set<Target> notFound = new HashSet<>();
 

@@ -3,7 +3,6 @@ package dev.ordeal.checker.history;
 import dev.ordeal.checker.answers.SecondReading;
 import dev.ordeal.checker.answers.UnclearAnswer;
 import dev.ordeal.checker.answers.UnreadField;
-import dev.ordeal.checker.api.Internal;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,7 +62,6 @@ public final class Doubts {
     }
 
     /// The fields of requests that the model does not read, and that may matter.
-    @Internal
     public List<UnreadField> unread() {
         return unread;
     }

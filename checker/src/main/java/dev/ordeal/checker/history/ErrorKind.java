@@ -1,13 +1,11 @@
 package dev.ordeal.checker.history;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// What the error of a described operation says about the application. The client knows it, and the history has it as `errorKind`.
-@Internal
 public enum ErrorKind {
     /// A flow was refused after an earlier step had changed something.
     REFUSED_HALFWAY,

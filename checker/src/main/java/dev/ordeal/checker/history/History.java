@@ -1,6 +1,5 @@
 package dev.ordeal.checker.history;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -252,13 +251,11 @@ public final class History {
     }
 
     /// The numbers of all keys that operations have, ascending, with [Values#NONE] if some have none.
-    @Internal
     public IntStream keyIds() {
         return keyIndex().keyIds();
     }
 
     /// The indexes of the operations on a key, ascending. Only the first call passes over the whole history.
-    @Internal
     public IntStream operationsOnKey(int keyId) {
         return keyIndex().operationsOn(keyId);
     }
@@ -273,7 +270,6 @@ public final class History {
     }
 
     /// As [Operation#reads], without decoding an argument that cannot matter.
-    @Internal
     public boolean onlyReads(int i) {
         return Operation.reads(f(i), values().isList(argumentId(i)) ? argument(i) : null);
     }
@@ -326,7 +322,6 @@ public final class History {
     }
 
     /// How the application responded; [Responses#NONE] if the history does not say.
-    @Internal
     public Responses responses(int i) {
         return i < columns.responses.length
                 ? Objects.requireNonNullElse(columns.responses[i], Responses.NONE)
@@ -334,12 +329,10 @@ public final class History {
     }
 
     /// As [#lastNanos], but an unknown operation with [#responses] ends when its client gave up.
-    @Internal
     public long endedNanos(int i) {
         return responses(i).equals(Responses.NONE) ? lastNanos(i) : columns.ended[i];
     }
 
-    @Internal
     public ErrorKind errorKind(int i) {
         ErrorKind stated = responses(i).errorKind();
         return stated == null ? ErrorKind.ofError(error(i)) : stated;

@@ -1,6 +1,5 @@
 package dev.ordeal.checker.history;
 
-import dev.ordeal.checker.api.Internal;
 import org.jspecify.annotations.Nullable;
 
 /// A history that is recorded and judged in the same process. It is equal to one that [HistoryWriter] wrote and a reader read.
@@ -26,7 +25,6 @@ public final class HistoryInMemory implements HistoryLog {
         }
     }
 
-    @Internal
     @Override
     public void responded(long timeNanos, long process, Responses responses) {
         builder.responses(

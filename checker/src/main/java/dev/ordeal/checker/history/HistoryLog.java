@@ -1,6 +1,5 @@
 package dev.ordeal.checker.history;
 
-import dev.ordeal.checker.api.Internal;
 import org.jspecify.annotations.Nullable;
 
 /// Receives the history of a run, for a file ([HistoryWriter]) or in memory ([HistoryInMemory]). One thread. Times must not decrease.
@@ -22,7 +21,6 @@ public interface HistoryLog {
             long sequence);
 
     /// Says how the application responded to the open call of a process. The completion of that call, at the same time, must be the next event.
-    @Internal
     default void responded(long timeNanos, long process, Responses responses) {}
 
     /// A call succeeded, with a version ([History#version]).

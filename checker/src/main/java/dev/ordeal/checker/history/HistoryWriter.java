@@ -3,7 +3,6 @@ package dev.ordeal.checker.history;
 import static dev.ordeal.checker.io.Json.JSON;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import dev.ordeal.checker.api.Internal;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -80,7 +79,6 @@ public final class HistoryWriter implements HistoryLog, AutoCloseable {
                 "command", command);
     }
 
-    @Internal
     @Override
     public void responded(long timeNanos, long process, Responses responses) {
         this.responses = responses;

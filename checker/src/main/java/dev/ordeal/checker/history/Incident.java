@@ -1,6 +1,5 @@
 package dev.ordeal.checker.history;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// @param fromNanos when it began, or the last time at which it certainly had not
 /// @param toNanos when it was over, or was noticed
 /// @param sentence what failed, for the user
-@Internal
 public record Incident(Kind kind, long fromNanos, long toNanos, String sentence) {
     private static final String EVENT = "incident";
 

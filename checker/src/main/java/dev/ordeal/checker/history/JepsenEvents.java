@@ -1,7 +1,6 @@
 package dev.ordeal.checker.history;
 
 import dev.ordeal.checker.answers.Fields;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.HistoryLines.Line;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -198,7 +197,6 @@ public final class JepsenEvents {
     }
 
     /// Adds a field to the note about those that were not used.
-    @Internal
     public void noteUnused(String field) {
         lines.noteUnused(field);
     }

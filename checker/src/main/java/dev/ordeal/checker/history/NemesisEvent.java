@@ -1,6 +1,5 @@
 package dev.ordeal.checker.history;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.failure.FailureSite;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -75,7 +74,7 @@ public sealed interface NemesisEvent {
 
     /// A planned fault was not injected.
     record FaultSkipped(long timeNanos, FaultRef fault, String reason) implements NemesisEvent {
-        @Internal public static final String LOAD_OVER = "the load was over";
+        public static final String LOAD_OVER = "the load was over";
     }
 
     /// The leader has changed; it is null if none was found.
@@ -102,9 +101,8 @@ public sealed interface NemesisEvent {
         public static final String LATE = "faults were late";
 
         /// A signal such as Ctrl-C ended the load.
-        @Internal public static final String INTERRUPTED = "interrupted";
+        public static final String INTERRUPTED = "interrupted";
 
-        @Internal
         public boolean wasInterrupted() {
             return reason.equals(INTERRUPTED);
         }
@@ -185,7 +183,7 @@ public sealed interface NemesisEvent {
         public static final String COMPLETED = "it is a one-shot service";
 
         /// The excuse for a line of an application that only has the level FATAL.
-        @Internal public static final String LOG_LEVEL = "it kept running";
+        public static final String LOG_LEVEL = "it kept running";
 
         public NodeFailed {
             log = List.copyOf(log);
@@ -217,7 +215,6 @@ public sealed interface NemesisEvent {
         }
 
         /// In an upgrade, a node does not start on the existing data, or a job fails.
-        @Internal
         public static NodeFailed notDeployed(
                 long timeNanos, String node, String service, String why) {
             return new NodeFailed(
@@ -230,7 +227,6 @@ public sealed interface NemesisEvent {
                     new FailureSite(service, "failed deployment", "", ""));
         }
 
-        @Internal
         public boolean isOfDeployment() {
             return reason.startsWith(NOT_DEPLOYED);
         }

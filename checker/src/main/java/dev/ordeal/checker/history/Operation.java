@@ -1,6 +1,5 @@
 package dev.ordeal.checker.history;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,13 +33,11 @@ public record Operation(
     public static final String OF_CHECK = "check:";
 
     /// Whether the system refused it because a condition was not met, as when a compare-and-set finds another value.
-    @Internal
     public boolean hasMismatch() {
         return "mismatch".equals(error);
     }
 
     /// Whether it returned a value, as opposed to nothing or "absent".
-    @Internal
     public boolean hasValue() {
         return result instanceof Result.Value(var value) && value != null;
     }

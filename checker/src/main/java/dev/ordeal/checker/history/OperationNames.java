@@ -1,7 +1,6 @@
 package dev.ordeal.checker.history;
 
 import dev.ordeal.checker.answers.UserRules;
-import dev.ordeal.checker.api.Internal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -92,7 +91,6 @@ public final class OperationNames {
     }
 
     /// The name of an operation that the file writes as a flag, if the user has said it: `true=put`, or a list in which false is 0.
-    @Internal
     public Optional<String> ofFlag(boolean flag) {
         return Optional.ofNullable(said.get(String.valueOf(flag)))
                 .or(() -> numbered.size() == 2 ? Optional.of(of(flag ? 1 : 0)) : Optional.empty());

@@ -2,7 +2,6 @@ package dev.ordeal.checker.history;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.ordeal.checker.api.Internal;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Converts between the objects of a user's code and the values of a history, which are those of JSON. A record becomes a map of its
 /// components, a set a sorted list, an enum its name, and every whole number a `Long`.
-@Internal
 public final class PlainValues {
     /// Marks an object that stands for null where null is not allowed.
     public interface Nothing {}

@@ -2,7 +2,6 @@ package dev.ordeal.checker.history;
 
 import dev.ordeal.checker.answers.Fields;
 import dev.ordeal.checker.answers.UnreadField;
-import dev.ordeal.checker.api.Internal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Collects the fields of a file's requests that the model does not read, and finds those that may matter. A field does not matter if it
 /// never varies, or if it only names a client, a node, a time or the request itself.
-@Internal
 public final class RequestFields {
     /// Below this many fields, the parts of an object are fields of their own. An object may have a new key in each request.
     private static final int MAX_FIELDS = 100;

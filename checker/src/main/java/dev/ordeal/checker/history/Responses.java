@@ -1,6 +1,5 @@
 package dev.ordeal.checker.history;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// @param retryAfterSeconds the `Retry-After` of the deciding response; 0 if it has none
 /// @param nextPage if the result is a list with further pages that were not read, the `pages` of a description that would read them; otherwise empty
 /// @param missingCursor the field or header that `pages` names, if the first page had rows and lacked it; otherwise empty
-@Internal
 public record Responses(
         int status,
         List<Response> all,

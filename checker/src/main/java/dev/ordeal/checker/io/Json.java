@@ -2,11 +2,9 @@ package dev.ordeal.checker.io;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.ordeal.checker.api.Internal;
 
 /// The mappers that all modules share, so that each type is analyzed once. Never configure them: for other settings, derive a
 /// `reader()` or a `writer()`, or build a mapper of your own.
-@Internal
 public final class Json {
     /// With Jackson's default settings.
     public static final ObjectMapper JSON = new ObjectMapper();

@@ -1,6 +1,5 @@
 package dev.ordeal.checker.io;
 
-import dev.ordeal.checker.api.Internal;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +7,6 @@ import java.util.Locale;
 
 /// Reports a line that is not text in the encoding of its file. The message follows the name of the line or the file, and has the
 /// cause and the remedy. It quotes no text, which may be a secret.
-@Internal
 public final class NotTextException extends IOException {
     private final long line;
 

@@ -3,7 +3,6 @@ package dev.ordeal.checker.io;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.checker.api.Internal;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -24,7 +23,6 @@ import org.apache.commons.io.input.BOMInputStream;
 
 /// Turns the bytes of a user's file into text. A file is in UTF-8, unless a byte order mark names another encoding of Unicode.
 /// Nothing is guessed, and nothing is replaced, since that could make different values equal.
-@Internal
 public final class TextFiles {
     /// The problem of a file with zero bytes, which are valid UTF-8 but occur in no text.
     public static final String ZERO_BYTES =

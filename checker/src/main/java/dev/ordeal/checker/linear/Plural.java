@@ -1,10 +1,8 @@
 package dev.ordeal.checker.linear;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.Locale;
 
 /// A number with its noun, such as `1 run` or `1,200 runs`.
-@Internal
 public final class Plural {
     private Plural() {}
 

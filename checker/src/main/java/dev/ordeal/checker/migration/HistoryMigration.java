@@ -2,7 +2,6 @@ package dev.ordeal.checker.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.checker.api.Internal;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// | 4 | `http.missingCursor` |
 /// | 5 | the event `goal`. Nothing can supply it, so an older record keeps its stored finding of `assumptions` |
 /// | 6 | the answers `NOT_NEEDED` of a goal are `TO_OWN_REQUESTS` |
-@Internal
 public final class HistoryMigration {
     private static final Pattern TRIGGER =
             Pattern.compile(" ((soon after|after|before) (disk call \\d+ since )?\".*)");

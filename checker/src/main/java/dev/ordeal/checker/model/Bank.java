@@ -2,7 +2,6 @@ package dev.ordeal.checker.model;
 
 import static dev.ordeal.checker.model.OwnModel.only;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Result;
 import java.util.HashMap;
 import java.util.List;
@@ -129,7 +128,6 @@ public record Bank(String name, Bank.Accounts initial, boolean overdraft)
     }
 
     /// The argument of a `transfer`.
-    @Internal
     public record Transfer(String from, String to, long amount) {
         public static Transfer of(Call call) {
             Object given = call.argument();

@@ -2,7 +2,6 @@ package dev.ordeal.checker.model;
 
 import static dev.ordeal.checker.model.OwnModel.only;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Result;
 import java.util.Optional;
 
@@ -49,7 +48,6 @@ public record Counter(String name, Long initial) implements OwnModel<Long> {
     }
 
     /// The count after a call, if its answer is one.
-    @Internal
     public Optional<Long> shownCount(Call call) {
         if (!(call.result() instanceof Result.Value(Object answer)) || !showsCount(call)) {
             return Optional.empty();
@@ -65,7 +63,6 @@ public record Counter(String name, Long initial) implements OwnModel<Long> {
     }
 
     /// What a call adds to the count.
-    @Internal
     public long change(Call call) {
         return switch (call.f()) {
             case "read" -> 0;

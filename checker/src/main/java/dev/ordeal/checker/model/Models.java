@@ -3,7 +3,6 @@ package dev.ordeal.checker.model;
 import static dev.ordeal.checker.io.Json.EXACT_JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Values;
 import java.util.List;
 import java.util.Map;
@@ -62,14 +61,12 @@ public final class Models {
     }
 
     /// Whether a model is one of [#all], perhaps with another initial state.
-    @Internal
     public static boolean isBuiltIn(Model<?> model) {
         return !(model instanceof StepModel)
                 && model.getClass().getPackageName().equals(Models.class.getPackageName());
     }
 
     /// The name of a model in a finding. A user's `counter` is called `own counter`, so that no report takes it for the built-in one.
-    @Internal
     public static String distinctName(Model<?> model) {
         String plain = model.name().split(FROM, 2)[0];
         boolean isTaken =

@@ -3,7 +3,6 @@ package dev.ordeal.checker.nodes;
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.Finding;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Foreign;
@@ -22,7 +21,6 @@ public final class RepeatedAnswers {
     private RepeatedAnswers() {}
 
     /// The event that says how many answers to repetitions the clients compared with an earlier answer.
-    @Internal
     public static NemesisEvent compared(long timeNanos, long repetitions) {
         return new Foreign(timeNanos, EVENT, Map.of("compared", repetitions));
     }

@@ -1,6 +1,5 @@
 package dev.ordeal.checker.reach;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import java.util.Collection;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.Optional;
 /// and the judge classify injections with the same function.
 ///
 /// @param victims the isolated or crashed nodes
-@Internal
 public record Disruption(Kind kind, List<String> victims) {
     public enum Kind {
         /// A minority is cut off from all other nodes, in both directions.

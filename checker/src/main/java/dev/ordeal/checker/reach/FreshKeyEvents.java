@@ -1,13 +1,11 @@
 package dev.ordeal.checker.reach;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Foreign;
 import java.util.Map;
 
 /// The event that says that a system has no keys beyond those of the load, so that keys cannot retire and probes must share them.
-@Internal
 public final class FreshKeyEvents {
     private static final String FAILED = "fixed-keys";
 

@@ -1,10 +1,8 @@
 package dev.ordeal.checker.reach;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.List;
 
 /// Something that a run lacks to be valid. `Sufficiency` finds the gaps of a record, and `GapSentences` puts them into words.
-@Internal
 public sealed interface Gap {
     /// The history is empty.
     record NoOperations() implements Gap {}

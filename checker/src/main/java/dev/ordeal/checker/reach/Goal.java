@@ -1,6 +1,5 @@
 package dev.ordeal.checker.reach;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Foreign;
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// @param faults empty if the plan does not come straight from the user's options, as in a search or after shrinking
 /// @param timeoutNanos how long a client waits for an answer
 /// @param needsFinalReads false if the workload has none, or shrinking may have removed them
-@Internal
 public record Goal(
         List<RequestedFault> faults,
         Answers answers,

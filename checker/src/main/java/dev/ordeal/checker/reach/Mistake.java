@@ -15,7 +15,6 @@ import static dev.ordeal.checker.reach.Premise.KNOWS_LEADER;
 import static dev.ordeal.checker.reach.Premise.MAJORITY_WRITES;
 import static dev.ordeal.checker.reach.Premise.SETS_IF_ABSENT;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,7 +25,6 @@ import java.util.stream.Stream;
 ///
 /// Each comment describes an *opportunity*: a place in the record at which such a system would have given itself away.
 /// [Opportunities] counts them. Records store the names of the constants.
-@Internal
 public enum Mistake {
     /// A read was answered that began after an overwrite of its key was acknowledged.
     STALE_READ("a read returns an overwritten value"),

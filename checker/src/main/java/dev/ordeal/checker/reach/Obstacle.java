@@ -2,12 +2,10 @@ package dev.ordeal.checker.reach;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.ordeal.checker.api.Internal;
 
 /// What has kept a strike, or the whole load, from testing the system.
 ///
 /// @param advice the one thing that the user can change; empty if there is none
-@Internal
 public record Obstacle(Cause cause, @JsonIgnore String problem, @JsonIgnore String advice) {
     /// The advice for a system that needs more time to recover.
     public static final String SLOWER_PACE =

@@ -1,10 +1,7 @@
 package dev.ordeal.checker.reach;
 
-import dev.ordeal.checker.api.Internal;
-
 /// A precondition for testing a [Mistake], which is a class of bugs. The plan decides most of them, and the [Goal] lists those that hold. The
 /// record decides the others. Records store the names of the constants.
-@Internal
 public enum Premise {
     HAS_REPLICAS("it needs three or more nodes that serve clients"),
 

@@ -1,6 +1,5 @@
 package dev.ordeal.checker.reach;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// @param nodes all nodes of the cluster
 /// @param elects whether the system has declared that another node takes over from an isolated leader
 /// @param awaitsFailover whether some strikes last until the other nodes serve
-@Internal
 public record Probing(
         List<Mistake> mistakes,
         Set<Premise> premises,

@@ -1,6 +1,5 @@
 package dev.ordeal.checker.reach;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
@@ -27,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /// What a run has reached of its [Goal]. A strike *counts* if the system could feel it, and the clients could have seen
 /// the damage. The runner asks what is missing and tries to supply it; the judge asks again, from the record alone.
-@Internal
 public final class Reach {
     /// How long after the end of a fault a system may need to answer again.
     public static final long FAILOVER_NANOS = 40_000_000_000L;

@@ -1,6 +1,5 @@
 package dev.ordeal.checker.reach;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Foreign;
 import java.util.Collections;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param strength in percent of the strongest fault of its variant; null if that has only one strength
 /// @param clock null unless it is a clock fault
-@Internal
 public record StrikeImpact(
         Traffic traffic, @Nullable Integer strength, @Nullable ClockError clock) {
     public static final StrikeImpact NONE = new StrikeImpact(Traffic.NO_LINKS, null, null);

@@ -1,6 +1,5 @@
 package dev.ordeal.checker.reach;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
@@ -25,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 /// @param hitLeader whether the strike was aimed at that node
 /// @param effective whether a probe saw its effect
 /// @param probe what the first probe saw
-@Internal
 public record StrikeRecord(
         FaultRef fault,
         long beganNanos,

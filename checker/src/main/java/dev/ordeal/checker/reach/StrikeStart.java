@@ -1,6 +1,5 @@
 package dev.ordeal.checker.reach;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Foreign;
 import java.util.LinkedHashMap;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param leader the node that the system last named as its leader; null if it named none
 /// @param hitsLeader whether the strike is aimed at that node
-@Internal
 public record StrikeStart(int strike, @Nullable String leader, boolean hitsLeader) {
     private static final String EVENT = "strike-start";
 

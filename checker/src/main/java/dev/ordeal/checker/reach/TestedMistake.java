@@ -1,6 +1,5 @@
 package dev.ordeal.checker.reach;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /// How far a run has tested one mistake.
 ///
 /// @param unmet the first premise of the mistake that does not hold in this run; null if all do, so that an opportunity is required
-@Internal
 public record TestedMistake(Mistake mistake, long opportunities, @Nullable Premise unmet) {
     public boolean isRequired() {
         return unmet == null;

@@ -3,7 +3,6 @@ package dev.ordeal.checker.sufficiency;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.data.LinearizableCheck;
 import dev.ordeal.checker.data.QueueDelivery;
 import dev.ordeal.checker.data.StaleReadsCheck;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /// What the age of a run's keys means for its verdict: retired keys must be read back, and keys that never retire collect unknown
 /// outcomes until these explain almost any answer.
-@Internal
 public final class AgedKeys {
     private static final String READ_BACK = "retired-keys";
 

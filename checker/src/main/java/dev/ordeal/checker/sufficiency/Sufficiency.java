@@ -1,7 +1,6 @@
 package dev.ordeal.checker.sufficiency;
 
 import dev.ordeal.checker.RunRecord;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.events.EpisodeRecord;
 import dev.ordeal.checker.events.VersionChange;
 import dev.ordeal.checker.history.History;
@@ -31,7 +30,6 @@ import java.util.stream.Stream;
 /// 4. each required [mistake][dev.ordeal.checker.reach.Mistake] had an opportunity to show.
 ///
 /// Every kind of run and every version of a plan is judged by it. They differ only in their [Goal].
-@Internal
 public final class Sufficiency {
     private final RunRecord run;
     private final History history;

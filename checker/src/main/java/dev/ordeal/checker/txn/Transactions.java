@@ -1,6 +1,5 @@
 package dev.ordeal.checker.txn;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.history.History;
@@ -131,7 +130,6 @@ public final class Transactions {
 
     /// Describes the first transaction whose completion is not that of its invocation. Only completions are judged, so such a history
     /// cannot be valid.
-    @Internal
     public Optional<String> changedSteps() {
         return Optional.ofNullable(changedSteps);
     }

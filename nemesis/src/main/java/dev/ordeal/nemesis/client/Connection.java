@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.client;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Responses;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,13 +11,11 @@ public interface Connection extends AutoCloseable {
     Optional<OperationId> identify(Operation operation);
 
     /// Whether its client has been opened. If not, the next [#call] opens it first, within its own timeout.
-    @Internal
     default boolean isOpen() {
         return true;
     }
 
     /// Opens its client without blocking. Completes like [#call], but only with [Completion.Ok] or [Completion.Failed].
-    @Internal
     default void open(Duration limit, Consumer<Completion> onCompletion) {
         onCompletion.accept(Completion.done());
     }
@@ -27,13 +24,11 @@ public interface Connection extends AutoCloseable {
     void call(Operation operation, Duration timeout, Consumer<Completion> onCompletion);
 
     /// How the application has responded to the last [#call], which ends with this outcome.
-    @Internal
     default Responses responses(Completion outcome) {
         return Responses.NONE;
     }
 
     /// Whether the last [#call] got [a response that its description cannot read][ResponseLog#noteUnreadable].
-    @Internal
     default boolean hasUnreadableAnswer() {
         return false;
     }

@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.client;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Result;
 import java.util.Collection;
 import java.util.List;
@@ -8,7 +7,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Turns a result that is nested too deep for a history into an unknown outcome.
-@Internal
 public final class DeepResults {
     /// Of a result. The reader of a history accepts 500 levels, including those of the line itself.
     private static final int MAX_DEPTH = 490;

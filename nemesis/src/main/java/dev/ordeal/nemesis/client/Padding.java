@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.client;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Result;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /// character is a digit, because a search takes such words in messages and logs for numbers, and not for new kinds of event.
 ///
 /// @param bytes the length of a padded value
-@Internal
 public record Padding(int bytes) {
 
     public static final int MIN_BYTES = 32;

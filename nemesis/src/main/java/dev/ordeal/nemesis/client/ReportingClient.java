@@ -1,10 +1,8 @@
 package dev.ordeal.nemesis.client;
 
-import dev.ordeal.checker.api.Internal;
 import java.time.Duration;
 
 /// A client that also tells the history how the application responded.
-@Internal
 public interface ReportingClient extends Client {
     Completion invoke(Operation operation, Duration timeout, ResponseLog log) throws Exception;
 

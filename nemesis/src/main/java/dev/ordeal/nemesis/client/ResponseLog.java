@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.client;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.Responses;
 import java.util.ArrayList;
@@ -9,7 +8,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Collects the [Responses] of one operation on its client's thread. The runner reads it when the operation ends, also if the client hangs.
-@Internal
 public final class ResponseLog {
     private final List<Responses.Response> all = new ArrayList<>();
     private int status;

@@ -2,7 +2,6 @@ package dev.ordeal.nemesis.client;
 
 import static dev.ordeal.checker.io.Json.JSON;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.Result;
 import java.time.Duration;
@@ -42,7 +41,6 @@ public final class Transcript {
     }
 
     /// Runs an operation and makes its entry, which replaces that of a failed attempt at the same operation.
-    @Internal
     public Completion record(
             Operation operation, Duration timeout, ReportingClient client, ResponseLog log)
             throws Exception {
@@ -107,7 +105,6 @@ public final class Transcript {
     /// Adds lines to the last entry.
     ///
     /// @param isOptional whether it counts as answered whatever its outcome
-    @Internal
     public synchronized void amendLast(List<String> more, boolean isOptional) {
         if (!entries.isEmpty()) {
             Entry last = entries.removeLast();
@@ -121,7 +118,6 @@ public final class Transcript {
     }
 
     /// Removes all later entries.
-    @Internal
     public synchronized void keepFirst(int count) {
         entries.subList(count, entries.size()).clear();
     }

@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.cluster;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Incident;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.Delivery;
@@ -52,7 +51,6 @@ public interface Cluster extends AutoCloseable {
     }
 
     /// Builds or pulls the images of the nodes, which may take minutes. Calling it before [#start] is optional.
-    @Internal
     default CompletableFuture<Void> prepareImages() {
         return CompletableFuture.completedFuture(null);
     }
@@ -62,11 +60,9 @@ public interface Cluster extends AutoCloseable {
 
     /// Passes each failure of the environment to `listener`, with times of the scheduler. If it ends the run, that happens before any
     /// future fails because of it.
-    @Internal
     default void onIncident(Consumer<Incident> listener) {}
 
     /// Shortens the deadlines of all calls to the outside to seconds, because the user is waiting for the end. Any thread may call it.
-    @Internal
     default void hurry() {}
 
     /// Lines to append to the message if the started nodes do not answer, each after [ClusterException#DETAIL].
@@ -112,13 +108,11 @@ public interface Cluster extends AutoCloseable {
     }
 
     /// The system calls of all nodes so far; 0 unless it is [exact][#isExact].
-    @Internal
     default long systemCalls() {
         return 0;
     }
 
     /// How often a database has answered with a deadlock or a serialization failure so far; 0 unless it is [exact][#isExact].
-    @Internal
     default long abortedTransactions() {
         return 0;
     }
@@ -131,11 +125,9 @@ public interface Cluster extends AutoCloseable {
     }
 
     /// Makes an [exact][#isExact] cluster remember the latest calls between its nodes that may write. That does not change the run.
-    @Internal
     default void watchWrites() {}
 
     /// One link for each [such call][#watchWrites] within these times of the scheduler.
-    @Internal
     default List<Link> writesBetween(long fromNanos, long toNanos) {
         return List.of();
     }
@@ -164,7 +156,6 @@ public interface Cluster extends AutoCloseable {
     }
 
     /// Empty unless its nodes begin with an old version.
-    @Internal
     default Optional<Deployer> deployer() {
         return Optional.empty();
     }
@@ -215,7 +206,6 @@ public interface Cluster extends AutoCloseable {
     }
 
     /// Completes with a sentence, on the scheduler's thread, if a step of a defined fault fails. The run should end then.
-    @Internal
     default CompletableFuture<String> failedStep() {
         return new CompletableFuture<>();
     }
@@ -236,7 +226,6 @@ public interface Cluster extends AutoCloseable {
     }
 
     /// For each node that should be running, the index of the latest applied entry that has been read from its log, or -1.
-    @Internal
     default Map<NodeId, Long> loggedIndexes() {
         return Map.of();
     }

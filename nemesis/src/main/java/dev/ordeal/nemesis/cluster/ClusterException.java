@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.cluster;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.NodeId;
 import java.io.IOException;
 
@@ -10,7 +9,6 @@ public sealed class ClusterException extends RuntimeException
                 ClusterException.ProgramFailed,
                 OldVersionException {
     /// The Docker engine or another part of the environment has failed, so the same run may succeed later.
-    @Internal
     public static final class EnvironmentFailed extends ClusterException {
         public EnvironmentFailed(String message) {
             super(message);
@@ -28,7 +26,6 @@ public sealed class ClusterException extends RuntimeException
             this(machine, message, /* hasCrashed= */ false);
         }
 
-        @Internal
         public ProgramFailed(NodeId machine, String message, boolean hasCrashed) {
             super(message);
             this.machine = machine.name();

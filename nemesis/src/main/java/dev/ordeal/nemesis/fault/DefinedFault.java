@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.fault;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.FaultStep;
@@ -17,7 +16,6 @@ import java.util.random.RandomGenerator;
 /// `failover leader`. The cluster gets the steps from its system.
 ///
 /// @param disruptsOthers whether its steps also take away nodes or links of other nodes than the target
-@Internal
 public record DefinedFault(
         String kind,
         Target target,

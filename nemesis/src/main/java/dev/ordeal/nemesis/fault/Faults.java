@@ -3,7 +3,6 @@ package dev.ordeal.nemesis.fault;
 import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.joining;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.Closest;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.DefinesFaults;
@@ -85,7 +84,6 @@ public final class Faults {
     }
 
     /// The faults that only this system has: those that it defines, and its chores.
-    @Internal
     public static List<Fault> ownOf(TestedSystem system) {
         Explorable explorable = Explorable.of(system);
         List<Fault> own = new ArrayList<>();
@@ -111,7 +109,6 @@ public final class Faults {
     }
 
     /// Whether `--faults` has a meaning for this word without any system.
-    @Internal
     public static boolean isBuiltIn(String kind) {
         return kinds().contains(kind)
                 || ofSearch().stream().anyMatch(fault -> fault.kind().equals(kind))
@@ -151,7 +148,6 @@ public final class Faults {
     /// The same for a system with [faults of its own][#ownOf].
     ///
     /// @param ofSystem has these. Other faults in it are ignored
-    @Internal
     public static List<Fault> parse(
             String text, Predicate<Fault> isPossible, Services services, List<Fault> ofSystem) {
         List<Fault> own = ofSystem.stream().filter(Faults::isOwn).toList();
@@ -202,7 +198,6 @@ public final class Faults {
     /// The same in a plan of a system that may define faults.
     ///
     /// @param ofSystem is asked for the [system's own][#ownOf] only if the fault is not built in
-    @Internal
     public static Fault named(String text, Supplier<List<Fault>> ofSystem) {
         List<String> words = List.of(text.strip().split("[: ]+", -1));
         Optional<Fault> sized = SizedNetwork.parse(words);

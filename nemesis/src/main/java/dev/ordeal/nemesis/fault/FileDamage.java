@@ -1,12 +1,10 @@
 package dev.ordeal.nemesis.fault;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.Optional;
 import java.util.Set;
 
 /// Kills a minority of the nodes, and damages one data file of each before it starts again. A node may repair itself, or refuse to start;
 /// it then gets its file back.
-@Internal
 public record FileDamage(Kind damage) implements OwnFault {
     public enum Kind {
         /// One bit changes.

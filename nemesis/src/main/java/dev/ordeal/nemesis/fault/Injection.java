@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.fault;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.outside.OutsideFailure;
@@ -70,7 +69,6 @@ public sealed interface Injection {
     }
 
     /// Whether real nodes get it as a list of steps.
-    @Internal
     default boolean hasSteps() {
         return this instanceof Steps
                 || (this instanceof Reconfigured reconfigured
@@ -78,7 +76,6 @@ public sealed interface Injection {
     }
 
     /// The links that it affects without cutting them.
-    @Internal
     default SortedSet<Link> impairedLinks() {
         return switch (this) {
             case Impaired impaired -> impaired.links();
@@ -160,7 +157,6 @@ public sealed interface Injection {
     /// @param messageKind the only kind that counts, as in the event `send KIND`, with or without its size; empty: all do
     /// @param minNanos delays are log-uniform from this to `maxNanos`
     /// @param seed chooses the messages and their delays, apart from all other randomness of the run
-    @Internal
     record Late(
             SortedSet<Link> links,
             String messageKind,
@@ -189,7 +185,6 @@ public sealed interface Injection {
     }
 
     /// Only these messages are late. Shrinking makes it from [Late].
-    @Internal
     record LateMessages(List<LateMessage> messages) implements Injection {
         public LateMessages {
             messages = List.copyOf(messages);
@@ -221,7 +216,6 @@ public sealed interface Injection {
     }
 
     /// These nodes are killed, and one data file of each is damaged.
-    @Internal
     record FilesDamaged(FileDamage.Kind damage, SortedSet<NodeId> nodes) implements Injection {
         public FilesDamaged {
             nodes = copyOf(nodes);
@@ -322,7 +316,6 @@ public sealed interface Injection {
     /// These links lose a given share of their packets, or delay them by a given time.
     ///
     /// @param size in percent, or in milliseconds
-    @Internal
     record Sized(Impairment impairment, int size, SortedSet<Link> links) implements Injection {
         public Sized {
             if (!Set.of(Impairment.LOSSY, Impairment.SLOW, Impairment.SLOW_LINK)
@@ -351,7 +344,6 @@ public sealed interface Injection {
     }
 
     /// While one of these links is [cut][Cut], a new connection over it fails at once with "no route to host".
-    @Internal
     record Unreachable(SortedSet<Link> links) implements Injection {
         public Unreachable {
             links = copyOf(links);
@@ -374,7 +366,6 @@ public sealed interface Injection {
     }
 
     /// These nodes are killed, and stay down for the rest of the run. If no majority would be left, they are only [Killed].
-    @Internal
     record Lost(SortedSet<NodeId> nodes) implements Injection {
         public Lost {
             nodes = copyOf(nodes);
@@ -386,7 +377,6 @@ public sealed interface Injection {
     /// @param fault the name of its definition
     /// @param targets the nodes that the strike has chosen
     /// @param nodes all nodes that the steps may take away
-    @Internal
     record Steps(String fault, SortedSet<NodeId> targets, SortedSet<NodeId> nodes)
             implements Injection {
         public Steps {

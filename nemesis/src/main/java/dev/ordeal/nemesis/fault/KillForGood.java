@@ -1,12 +1,10 @@
 package dev.ordeal.nemesis.fault;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.Optional;
 import java.util.Set;
 
 /// Kills a node that never returns, so that the healing and the final reads depend on all the others. Only a search has it.
 /// Unless the plan names the node, it is a follower.
-@Internal
 public record KillForGood() implements OwnFault {
 
     /// How `tolerates` names it.

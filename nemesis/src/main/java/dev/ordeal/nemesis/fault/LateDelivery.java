@@ -1,13 +1,11 @@
 package dev.ordeal.nemesis.fault;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.Link;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /// `network:late`: a share of the messages between nodes arrives late, so that messages on other connections overtake them.
-@Internal
 public record LateDelivery() implements OwnFault {
     private static final int MAX_PERCENT = 30;
 

@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.fault;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.Link;
 
 /// One message that is to be late: the first of its kind on its link from a time on. Unlike a number, this finds the message again after
@@ -8,7 +7,6 @@ import dev.ordeal.nemesis.Link;
 ///
 /// @param messageKind its first words or bytes, as in the event `send KIND`
 /// @param afterNanos since the beginning of the strike
-@Internal
 public record LateMessage(Link link, String messageKind, long afterNanos, long delayNanos) {
     public LateMessage {
         if (afterNanos < 0) {

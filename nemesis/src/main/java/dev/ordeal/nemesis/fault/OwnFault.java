@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.fault;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Fault.Lasting;
 import java.util.List;
@@ -76,13 +75,11 @@ interface OwnFault extends Fault {
     }
 
     /// Whether its kind in `--faults` leaves it out. A new variant must be named, because seeds would get other plans otherwise.
-    @Internal
     default boolean mustBeNamed() {
         return aimsAtAFollower();
     }
 
     /// Whether it hits only a node that does not lead.
-    @Internal
     default boolean aimsAtAFollower() {
         return traits().variant == Target.FOLLOWER;
     }

@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.fault;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Fault.Lasting;
@@ -42,7 +41,6 @@ public record Partition(Shape shape) implements OwnFault {
     }
 
     @Override
-    @Internal
     public boolean mustBeNamed() {
         return shape == Shape.BRIDGE || shape == Shape.NO_ROUTE;
     }

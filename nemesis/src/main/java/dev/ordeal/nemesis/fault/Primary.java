@@ -3,7 +3,6 @@ package dev.ordeal.nemesis.fault;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import java.io.Serializable;
@@ -20,7 +19,6 @@ import java.util.stream.Stream;
 /// @param nodes the primary and its standbys
 /// @param callers the nodes that send it the writes of the clients' requests
 /// @param operations the kinds of request that write to it
-@Internal
 public record Primary(
         String node, List<String> nodes, List<String> callers, List<String> operations)
         implements Serializable {

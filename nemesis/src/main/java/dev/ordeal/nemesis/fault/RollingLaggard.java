@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.fault;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Fault.Lasting;
 import java.util.ArrayList;
@@ -54,7 +53,6 @@ public record RollingLaggard(Moment moment) implements OwnFault {
     }
 
     @Override
-    @Internal
     public boolean mustBeNamed() {
         return moment == Moment.TAKES_OVER;
     }

@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.fault;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -9,7 +8,6 @@ import java.util.regex.Pattern;
 /// A [Network] fault with the size that the user has given: `network:lossy:5%`, `network:slow:100ms`.
 ///
 /// @param size the share of lost packets in percent, or the delay in milliseconds
-@Internal
 public record SizedNetwork(Impairment impairment, int size) implements OwnFault {
 
     private static final Pattern SIZE = Pattern.compile("(\\d{1,6})(%|ms|s)");

@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.fault;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +70,6 @@ public record Strike(
     }
 
     /// The same strike, aimed by this role; null: by name.
-    @Internal
     public Strike following(@Nullable Primary role) {
         return new Strike(id, atNanos, durationNanos, fault, choice, course, moment, trigger, role);
     }
@@ -96,19 +94,16 @@ public record Strike(
         return new Strike(id, atNanos, nanos, fault, choice, course, moment, trigger, primary);
     }
 
-    @Internal
     public Strike beginningAt(long nanos) {
         return new Strike(
                 id, nanos, durationNanos, fault, choice, course, moment, trigger, primary);
     }
 
-    @Internal
     public Strike withFault(Fault other) {
         return new Strike(
                 id, atNanos, durationNanos, other, choice, course, moment, trigger, primary);
     }
 
-    @Internal
     public Strike withChoice(long seed) {
         return new Strike(
                 id, atNanos, durationNanos, fault, seed, course, moment, trigger, primary);

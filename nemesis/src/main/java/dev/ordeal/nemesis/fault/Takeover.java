@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.fault;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.List;
 /// ```
 ///
 /// A majority runs at every time, and it does not matter which node led at first. The times may have any unit.
-@Internal
 public record Takeover(long returns, long needed, long leads, long end) {
 
     public record Absence(NodeId node, long from, long to) {}

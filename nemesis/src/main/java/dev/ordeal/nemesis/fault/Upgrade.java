@@ -1,17 +1,14 @@
 package dev.ordeal.nemesis.fault;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Takes the nodes from an old version to the new one. Unlike other faults, it is never lifted, and a plan has at most one.
-@Internal
 public record Upgrade(Style style) implements OwnFault {
     public static final String KIND = "upgrade";
 
-    @Internal
     public enum Style {
         /// One node at a time, with a pause in each mixed state.
         ROLLING,

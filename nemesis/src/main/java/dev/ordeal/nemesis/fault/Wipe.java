@@ -1,13 +1,11 @@
 package dev.ordeal.nemesis.fault;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
 /// Kills a node, deletes its data, and starts it again while it stays a member. Raft does not promise to survive that, because the node
 /// forgets its vote and the entries that it has acknowledged. [Replacement] is the safe way.
-@Internal
 public record Wipe(Target target) implements OwnFault {
 
     public static final String KIND = "wipe";

@@ -2,7 +2,6 @@ package dev.ordeal.nemesis.outside;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.checker.api.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -76,7 +75,6 @@ public final class OutsideServices {
     }
 
     /// As [#effects], with only the fields of the requests.
-    @Internal
     public synchronized List<JsonNode> requests(String route) {
         return effectsOf(route).stream().<JsonNode>map(effect -> effect.fields.deepCopy()).toList();
     }

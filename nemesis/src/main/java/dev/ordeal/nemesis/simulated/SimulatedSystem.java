@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.simulated;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,6 @@ public interface SimulatedSystem {
     Deployment deploy(Setting setting, Tuning tuning, Optional<String> bug);
 
     /// The consistency level that it claims for a workload, if there is no [TestedSystem] that says so.
-    @Internal
     default Optional<String> level(String workload) {
         return Optional.empty();
     }

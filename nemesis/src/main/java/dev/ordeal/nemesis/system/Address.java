@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -15,7 +14,6 @@ public record Address(String host, int port) {
     }
 
     /// Whether something accepts connections here.
-    @Internal
     public boolean accepts(Duration timeout) {
         try (Socket socket = new Socket()) {
             socket.connect(

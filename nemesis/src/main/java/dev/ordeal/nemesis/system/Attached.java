@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import java.io.IOException;
@@ -45,7 +44,6 @@ public interface Attached extends TestedSystem {
     default void begin() throws IOException {}
 
     /// The same for a system that has something to tell the user before it starts its nodes.
-    @Internal
     default void begin(Consumer<String> notes) throws IOException {
         begin();
     }
@@ -54,11 +52,9 @@ public interface Attached extends TestedSystem {
     default void end() throws IOException {}
 
     /// Called instead of [#end()] if the Docker engine is lost. It leaves the clean-up to another process, and returns at once.
-    @Internal
     default void abandon() {}
 
     /// Whether [#end()] removes the nodes, so that nothing needs to be healed before it.
-    @Internal
     default boolean removesItsNodes() {
         return false;
     }

@@ -1,12 +1,10 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /// A system without a description whose earlier revisions can be built, so that a run can upgrade from them.
-@Internal
 public interface BuiltFromSources {
     /// A directory in its Git repository.
     Path sources();

@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +59,6 @@ public record Claims(SortedMap<String, String> levels, SortedSet<String> lacking
     }
 
     /// Whether [#STALE_READS] can be claimed for this kind of data.
-    @Internal
     public static boolean readsMayLag(String kind) {
         return kind.equals("register") || kind.equals("kv");
     }

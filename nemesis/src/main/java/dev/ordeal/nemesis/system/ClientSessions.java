@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.Transcript;
 import java.util.List;
@@ -25,20 +24,17 @@ public interface ClientSessions {
             Consumer<Map<String, @Nullable Object>> onFlow);
 
     /// Whether only the keys that [#beginRun] was given exist.
-    @Internal
     default boolean createsKeysAtStart() {
         return false;
     }
 
     /// The operations that create a key of a built-in workload, in their order; empty if keys need none.
-    @Internal
     default List<Operation> creationsOf(String key) {
         return List.of();
     }
 
     /// Lets the requests that carry a request number come from new clients, whose ids begin at `firstId`. A system that recognizes
     /// repeated requests would otherwise take them for those of an earlier run. Call it while no operation is open.
-    @Internal
     default void renumberClients(int firstId) {}
 
     /// Each request has the whole timeout, so an operation may take this many timeouts before its client counts as hanging.

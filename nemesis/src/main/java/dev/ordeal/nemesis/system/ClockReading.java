@@ -1,7 +1,5 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
-
 /// The times of a node's two clocks at about the same moment: since 1970 as the node sees it, and since an arbitrary moment.
 public record ClockReading(long wallNanos, long monotonicNanos) {
     /// How much further the wall clock has advanced than the monotonic one since an `earlier` reading: 0 unless it was set.
@@ -10,7 +8,6 @@ public record ClockReading(long wallNanos, long monotonicNanos) {
     }
 
     /// The least that the wall clock is off, if it was read between these two right times; negative if it is behind.
-    @Internal
     public long aheadNanos(long beforeNanos, long afterNanos) {
         return wallNanos > afterNanos
                 ? wallNanos - afterNanos

@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,14 +33,12 @@ public record Container(
             this(kind, source, target, "");
         }
 
-        @Internal
         public boolean isBindMount() {
             return sharedAs.startsWith("/");
         }
 
         /// Whether it mounts files that belong to a version of the project. A checkout lacks data and untracked secrets, and may have a
         /// `.gitkeep` in their place.
-        @Internal
         public boolean hasProjectFiles() {
             String[] names =
                     source.toFile()

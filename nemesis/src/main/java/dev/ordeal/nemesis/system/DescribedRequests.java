@@ -2,11 +2,9 @@ package dev.ordeal.nemesis.system;
 
 import dev.ordeal.applicationchecks.declared.RequestTemplates;
 import dev.ordeal.applicationchecks.serial.SerialCheck;
-import dev.ordeal.checker.api.Internal;
 import java.util.Optional;
 
 /// A system whose operations are data, so that a report can repeat them without Ordeal.
-@Internal
 public interface DescribedRequests {
     RequestTemplates requestTemplates();
 

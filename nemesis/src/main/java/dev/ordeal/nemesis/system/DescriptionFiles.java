@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the files that describe a system: `ordeal.yaml`, compose files and their env files. A command [pins][#pin] them, so that
 /// all its runs get the version that it read first, whatever the user saves meanwhile.
-@Internal
 public final class DescriptionFiles {
     /// Stands for a file that did not exist. It is no text in Base64.
     private static final String ABSENT = "-";

@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.Map;
 
 /// How the first process of a [Container] is started and stopped. The components mean what the keys of a compose file do.
@@ -18,7 +17,6 @@ public record EntryPoint(
             new EntryPoint(false, false, false, GracefulStop.DEFAULT, false, Map.of());
 
     /// -1 stands for no limit.
-    @Internal
     public record Ulimit(long soft, long hard) {}
 
     public EntryPoint {

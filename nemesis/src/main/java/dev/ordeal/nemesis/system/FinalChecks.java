@@ -2,7 +2,6 @@ package dev.ordeal.nemesis.system;
 
 import dev.ordeal.applicationchecks.declared.DeclaredCheck;
 import dev.ordeal.applicationchecks.serial.SerialCheck;
-import dev.ordeal.checker.api.Internal;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,6 @@ public record FinalChecks(
         declared = List.copyOf(declared);
     }
 
-    @Internal
     public Optional<SerialCheck> serialCheck() {
         return Optional.ofNullable(serial);
     }

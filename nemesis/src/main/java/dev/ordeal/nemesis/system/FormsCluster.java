@@ -1,12 +1,10 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.NodeId;
 import java.io.IOException;
 import java.util.List;
 
 /// A system whose nodes may have to be bootstrapped or joined after their first start.
-@Internal
 public interface FormsCluster {
     /// The nodes that have been started so far.
     interface Started {

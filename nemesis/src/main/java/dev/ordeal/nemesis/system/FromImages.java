@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.NodeId;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +22,6 @@ public interface FromImages {
     void prepareImages(Consumer<String> notes);
 
     /// The services whose images are built from the user's sources, but cannot be built here, so that an earlier build runs.
-    @Internal
     default List<String> servicesOfEarlierBuilds() {
         return List.of();
     }
@@ -65,7 +63,6 @@ public interface FromImages {
     List<Path> definitions();
 
     /// The files of `docker save` from which images come.
-    @Internal
     default List<Path> archives() {
         return List.of();
     }

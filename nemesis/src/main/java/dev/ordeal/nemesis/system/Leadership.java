@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +12,6 @@ public interface Leadership {
 
     /// The lines that a node logs when it becomes the leader. If there are any, the cluster finds the leader in the
     /// logs, and never calls [#status]. The term is the group `term` or the only group, if the pattern has one.
-    @Internal
     default List<Pattern> leaderLines() {
         return List.of();
     }

@@ -1,10 +1,8 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import java.nio.file.Path;
 
 /// A [ContainerImage] that takes its Java from its base, and can bring this machine's if the base offers none.
-@Internal
 public interface LendsJava {
     /// The words with which the build of the image fails in that case.
     String NO_JAVA = "offers no Java";

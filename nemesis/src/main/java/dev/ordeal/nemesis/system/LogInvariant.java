@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,7 +18,7 @@ import java.util.stream.IntStream;
 /// value, it is the name of the node. The other rules have groups of their own.
 public record LogInvariant(String name, Rule rule, Pattern pattern) {
     /// A record says under this text, followed by the quoted name, whether an invariant has matched any line.
-    @Internal public static final String EXPECTATION = "a line for the invariant ";
+    public static final String EXPECTATION = "a line for the invariant ";
 
     public enum Rule {
         /// All lines with one key have one value, whichever nodes wrote them.
@@ -40,12 +39,10 @@ public record LogInvariant(String name, Rule rule, Pattern pattern) {
         /// As [#APPLIED], for a system that logs no write at two indexes.
         APPLIED_ONCE;
 
-        @Internal
         public boolean isAboutEntries() {
             return this == APPLIED || this == APPLIED_ONCE;
         }
 
-        @Internal
         public boolean isAboutElections() {
             return this == LEADS || this == TERM || this == VOTES || this == STARTS;
         }

@@ -2,7 +2,6 @@ package dev.ordeal.nemesis.system;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -23,7 +22,7 @@ public record LogRules(List<String> failures, List<String> allowed, List<String>
 
     /// The level FATAL, except that of PostgreSQL, which is followed by two spaces and ends only a connection. Applications also quote it from
     /// their databases, so there it is a failure only if the process ends.
-    @Internal public static final String LOG_LEVEL = "/\\bFATAL\\b(?!:  )/";
+    public static final String LOG_LEVEL = "/\\bFATAL\\b(?!:  )/";
 
     /// What runtimes and libraries write when a program fails: Go, Rust, Java, C, PostgreSQL.
     public static final LogRules USUAL =

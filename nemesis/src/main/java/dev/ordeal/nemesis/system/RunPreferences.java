@@ -1,12 +1,10 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 
 /// Where and on which date a system asks to be run, and what its output must not show.
-@Internal
 public interface RunPreferences {
     static RunPreferences of(TestedSystem system) {
         return system instanceof RunPreferences preferences ? preferences : new RunPreferences() {};

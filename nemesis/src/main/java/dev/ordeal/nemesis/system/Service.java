@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
 import java.util.List;
@@ -42,7 +41,6 @@ public record Service(String name, List<NodeId> nodes, List<Port> ports) {
     }
 
     /// The name that the only node of such a service has.
-    @Internal
     public static String nodeName(String service) {
         return stem(service);
     }

@@ -1,10 +1,8 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.regex.Pattern;
 
 /// Compiles a user's regular expression, whose groups may be named as in Python, Go and Rust: `(?P<name>…)`.
-@Internal
 public final class TypedPattern {
     /// A parenthesis after an odd number of backslashes opens no group.
     private static final Pattern NAMED_GROUP = Pattern.compile("(?<!\\\\)((?:\\\\\\\\)*)\\(\\?P<");

@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.system;
 
-import dev.ordeal.checker.api.Internal;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +12,6 @@ public interface WallClocks {
     ClockReading clock(Placement node, Duration timeout) throws IOException;
 
     /// How far the node's wall clock is ahead of that of its machine, at least. By default that is this machine.
-    @Internal
     default long aheadNanos(Placement node, Duration timeout) throws IOException {
         long before = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
         ClockReading shown = clock(node, timeout);

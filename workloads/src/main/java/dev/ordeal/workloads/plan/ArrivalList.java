@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.plan;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// tenth of what it takes as objects, and becomes an object only while it is read.
 ///
 /// Read it with an iterator or a stream. [#get] decodes half a block on average.
-@Internal
 public final class ArrivalList extends AbstractList<Arrival> {
     /// Shorter lists stay objects. A search reads its short plans again and again.
     static final int MIN_SIZE = 50_000;

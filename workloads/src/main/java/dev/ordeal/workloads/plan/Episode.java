@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.plan;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /// @param first the request that is to reach the trigger; null: none
 /// @param during their delays count from the fault, or from the end of `first` if no fault came
 /// @param after sent one after the other when the system has recovered, and so are the `reads`
-@Internal
 public record Episode(
         String purpose,
         String key,
@@ -44,7 +42,6 @@ public record Episode(
     /// An operation that is sent once, whatever its outcome.
     ///
     /// @param client counted from 0. Successive clients use different nodes, and each has its own session
-    @Internal
     public record Request(int client, Operation operation, long delayNanos) {
         public Request {
             if (client < 0 || client >= RunSpec.MAX_CLIENTS) {
@@ -71,7 +68,6 @@ public record Episode(
     /// @param strike its time counts from the end of `before`. Without a trigger, it is in force before `first` is sent
     /// @param waitNanos for how long after the end of `first` the trigger may still be reached
     /// @param endsWithRequests whether it is lifted early when all requests of `during` have ended
-    @Internal
     public record Disruption(Strike strike, long waitNanos, boolean endsWithRequests) {
         public Disruption {
             requireLength("waitNanos", waitNanos);
@@ -86,7 +82,6 @@ public record Episode(
     ///
     /// @param events what the probe causes in services that work in the background, in a healthy system
     /// @param waitNanos for how long after its answer they may come
-    @Internal
     public record Recovery(Request probe, List<Trigger> events, long waitNanos) {
         public Recovery {
             events = List.copyOf(events);

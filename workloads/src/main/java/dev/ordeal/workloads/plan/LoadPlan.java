@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.plan;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
@@ -14,7 +13,6 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /// Draws the operations of a load. Each purpose has its own range of values, so that no value is written twice in a run.
-@Internal
 public final class LoadPlan {
     /// An upper bound for the number of values that a plan uses.
     private static final int VALUES = 100_000_000;

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.plan;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /// An immutable sequence of numbers and values, encoded as bytes. Long plans and histories are kept in this form, which takes a
 /// fraction of the memory of objects. The encoding never leaves the memory, so it may change at any time.
-@Internal
 public final class PackedValues {
     // The types of values.
     private static final int NULL = 0;

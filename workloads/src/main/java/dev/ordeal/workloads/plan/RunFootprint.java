@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.plan;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.workloads.workload.KeyLifetime;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,7 +12,6 @@ import java.util.function.Function;
 /// @param claim the consistency level that replaces the system's own; empty if none does
 /// @param hasFixedKeys whether the user forbids keys to retire
 /// @param hasLongValues whether the [variant of the load][LoadVariant#hasLongTexts] has long keys or values
-@Internal
 public record RunFootprint(
         RunSpec spec, String claim, boolean hasFixedKeys, boolean hasLongValues) {
     /// The heap that does not depend on the number of operations.

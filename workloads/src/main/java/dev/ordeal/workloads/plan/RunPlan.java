@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.plan;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
@@ -281,7 +280,6 @@ public record RunPlan(
     }
 
     /// Whether one episode is all of its load and faults.
-    @Internal
     public boolean isOneEpisode() {
         return episodes.size() == 1 && arrivals.isEmpty() && strikes.isEmpty();
     }
@@ -321,7 +319,6 @@ public record RunPlan(
     }
 
     /// Whether one of its strikes aims at a role.
-    @Internal
     public boolean hasRoles() {
         return allStrikes().stream().anyMatch(strike -> strike.primary() != null);
     }

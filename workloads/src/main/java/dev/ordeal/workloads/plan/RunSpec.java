@@ -6,7 +6,6 @@ import dev.ordeal.applicationchecks.serial.SerialCheck;
 import dev.ordeal.applicationchecks.serial.VersionCheck;
 import dev.ordeal.checker.Check;
 import dev.ordeal.checker.CheckRole;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.data.StaleReadsCheck;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
@@ -188,7 +187,6 @@ public record RunSpec(
     }
 
     /// The checks for another level than the system claims, unless `claim` is empty.
-    @Internal
     public List<String> checks(String claim) {
         TestedSystem known = KnownSystems.named(system()).orElse(null);
         List<String> checks = new ArrayList<>(workloadChecks(claim));
@@ -284,7 +282,6 @@ public record RunSpec(
     }
 
     /// Whether the leader is known only from what the nodes log.
-    @Internal
     public boolean findsLeaderInLogs() {
         return KnownSystems.named(system()).orElse(null) instanceof Leadership led
                 && !led.leaderLines().isEmpty();
@@ -295,7 +292,6 @@ public record RunSpec(
     }
 
     /// Empty unless the operations of the system are data.
-    @Internal
     public Optional<RequestTemplates> requestTemplates() {
         return KnownSystems.named(system()).orElse(null) instanceof DescribedRequests described
                 ? Optional.of(described.requestTemplates())

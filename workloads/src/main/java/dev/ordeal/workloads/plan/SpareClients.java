@@ -1,11 +1,9 @@
 package dev.ordeal.workloads.plan;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.system.ClientSessions;
 
 /// The further clients of a run on real nodes whose user has set no number. The plan gives them no operations. One
 /// connects only when the regular clients are busy, as they are while a node is silent.
-@Internal
 public final class SpareClients {
     /// Well below the usual connection limits of servers, such as PostgreSQL's 100.
     private static final int MAX_CLIENTS_PER_NODE = 20;

@@ -1,10 +1,8 @@
 package dev.ordeal.workloads.plan;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.List;
 
 /// Picks a share of the planned operations, evenly and without chance.
-@Internal
 public final class Thinning {
     private double credit = 0.5;
 

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.session;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.workloads.plan.RunFootprint;
 import dev.ordeal.workloads.plan.RunFootprint.Bytes;
 import java.io.IOException;
@@ -16,7 +15,6 @@ import java.util.function.Function;
 
 /// The heap and the disk space that a run may use. It refuses a run that would exhaust them, which would otherwise show only
 /// when the load is over and its record is checked.
-@Internal
 public record RunLimit(long heapBytes, long diskBytes) {
     /// A run with so few operations is never refused. What it needs hardly depends on them.
     private static final long FEW_OPERATIONS = 10_000;

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
@@ -25,7 +24,6 @@ public record Append() implements OwnWorkload {
                 List.of(60, 20, 85));
     }
 
-    @Internal
     @Override
     public Optional<KeyLifetime> keyLifetime() {
         return Optional.of(KeyLifetime.OF_COLLECTION);
@@ -42,7 +40,6 @@ public record Append() implements OwnWorkload {
         return Operation.append(key, fresh);
     }
 
-    @Internal
     @Override
     public List<Mistake> mistakes(List<String> checks) {
         return Mistakes.ofData(checks);

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Claims;
@@ -29,7 +28,6 @@ public record Bank() implements ReadEverywhere {
     }
 
     /// There are only 60 different transfers, so a few unknown ones add up to almost any other.
-    @Internal
     @Override
     public Optional<KeyLifetime> keyLifetime() {
         return Optional.of(new KeyLifetime(450, 450, Set.of(Operation.TRANSFER), 2));
@@ -69,7 +67,6 @@ public record Bank() implements ReadEverywhere {
     }
 
     /// A lost transfer keeps the total, so only linearizability shows it.
-    @Internal
     @Override
     public List<Mistake> mistakes(List<String> checks) {
         return checks.equals(checks())
@@ -77,7 +74,6 @@ public record Bank() implements ReadEverywhere {
                 : List.of(Mistake.OVERDRAFT);
     }
 
-    @Internal
     @Override
     public List<ProbeStep> probe(String key, Supplier<String> fresh) {
         String from = ACCOUNTS.getFirst();

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
@@ -16,7 +15,6 @@ public record Counter() implements ReadEverywhere {
     }
 
     /// An unknown increment explains a duplicate. A lost one shows on a key of any age.
-    @Internal
     @Override
     public Optional<KeyLifetime> keyLifetime() {
         return Optional.of(
@@ -28,7 +26,6 @@ public record Counter() implements ReadEverywhere {
         return Operation.increment(key, 1);
     }
 
-    @Internal
     @Override
     public List<Mistake> mistakes(List<String> checks) {
         return Mistakes.ofData(checks);

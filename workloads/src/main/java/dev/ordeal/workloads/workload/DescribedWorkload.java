@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.workload;
 
 import dev.ordeal.applicationchecks.serial.SerialKeys;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.OwnLoad;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param keyCount the number of keys of that run
 public record DescribedWorkload(String name, @Nullable OwnLoad load, int keyCount)
         implements Workload {
-    @Internal public static final String PROGRESS_CHECK = "progress of operations";
+    public static final String PROGRESS_CHECK = "progress of operations";
 
     static Optional<Workload> named(String name) {
         return List.of(OwnLoad.OPERATIONS, OwnLoad.TESTS).contains(name)
@@ -132,7 +131,6 @@ public record DescribedWorkload(String name, @Nullable OwnLoad load, int keyCoun
     }
 
     /// An operation of the load by its name.
-    @Internal
     public Operation ofKind(String f, String key, String fresh) {
         OwnLoad.Kind kind =
                 own().orElseThrow().load().stream()

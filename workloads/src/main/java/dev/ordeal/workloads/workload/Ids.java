@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
@@ -31,14 +30,12 @@ public record Ids() implements OwnWorkload {
         return Operation.generate(key);
     }
 
-    @Internal
     @Override
     public List<Mistake> mistakes(List<String> checks) {
         return Stream.concat(Mistake.OF_WRITES.stream(), Stream.of(Mistake.ID_GIVEN_TWICE))
                 .toList();
     }
 
-    @Internal
     @Override
     public List<ProbeStep> probe(String key, Supplier<String> fresh) {
         return List.of(

@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.Check;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.docker.ContainerLauncher;
 import dev.ordeal.nemesis.system.Systems;
 import java.nio.file.Path;
@@ -10,7 +9,6 @@ import java.util.Optional;
 
 /// The facet of a system that a JUnit test has put together. A plan names it `test:com.example.EtcdTest#method`, and any process with
 /// the test's classes gets it by calling that method.
-@Internal
 public interface JavaTest {
 
     /// Begins the name of such a system.

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.Optional;
 import java.util.Set;
 
@@ -10,7 +9,6 @@ import java.util.Set;
 /// @param longOperations the same for the few keys that live long; it equals `operations` if the check cannot afford any
 /// @param blunting the operations that could explain a wrong answer for ever, once their outcome is unknown
 /// @param unknownOutcomes after this number of those it retires, unless it lives long
-@Internal
 public record KeyLifetime(
         int operations, int longOperations, Set<String> blunting, int unknownOutcomes) {
     static final int UNLIMITED = Integer.MAX_VALUE;

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Claims;
@@ -35,7 +34,6 @@ public record KeyValue() implements OwnWorkload {
     }
 
     /// Deletes and increments have no unique value, so an unknown one fits in many places.
-    @Internal
     @Override
     public Optional<KeyLifetime> keyLifetime() {
         return Optional.of(
@@ -81,13 +79,11 @@ public record KeyValue() implements OwnWorkload {
         return Operation.write(key, fresh);
     }
 
-    @Internal
     @Override
     public List<Mistake> mistakes(List<String> checks) {
         return new Register().mistakes(checks);
     }
 
-    @Internal
     @Override
     public List<ProbeStep> probe(String key, Supplier<String> fresh) {
         return new Register().probe(key, fresh);

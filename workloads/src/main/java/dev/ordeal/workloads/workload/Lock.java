@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
@@ -58,14 +57,12 @@ public record Lock() implements OwnWorkload {
         return Operation.acquire(key, fresh);
     }
 
-    @Internal
     @Override
     public List<Mistake> mistakes(List<String> checks) {
         return List.of(Mistake.LOCK_GRANTED_TWICE);
     }
 
     /// Asks for a lock that its owner holds for a long time.
-    @Internal
     @Override
     public List<ProbeStep> probe(String key, Supplier<String> fresh) {
         String owner = Stream.generate(fresh).filter(Lock::holdsLong).findFirst().orElseThrow();

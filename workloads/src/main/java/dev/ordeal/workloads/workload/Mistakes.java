@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The [mistakes][Mistake] that a workload exists to catch, and its probe before the load. A workload of the user has neither.
-@Internal
 public final class Mistakes {
     /// Implemented by a built-in workload to list the classes of bugs that its checks detect in a system. `MutantsTest` demands a
     /// mutant for each.

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +26,6 @@ interface OwnWorkload extends Workload, Mistakes.Named {
     }
 
     /// Overwrites a key, and reads it at every node.
-    @Internal
     @Override
     default List<ProbeStep> probe(String key, Supplier<String> fresh) {
         return List.of(

@@ -1,13 +1,11 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.function.Supplier;
 
 /// One step of the probe that a run sends before its load.
 ///
 /// @param operation is called for each client that sends it, so that each gets a value of its own
-@Internal
 public record ProbeStep(Delivery delivery, Supplier<Operation> operation) {
     public enum Delivery {
         /// To a node that serves clients. The probe starts over at another node unless it succeeds.

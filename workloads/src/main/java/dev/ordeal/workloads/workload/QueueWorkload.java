@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Completion;
@@ -26,7 +25,6 @@ public record QueueWorkload() implements ReadEverywhere {
     }
 
     /// One unknown dequeue explains any lost element.
-    @Internal
     @Override
     public Optional<KeyLifetime> keyLifetime() {
         return Optional.of(new KeyLifetime(450, 450, Set.of(Operation.DEQUEUE), 1));
@@ -56,7 +54,6 @@ public record QueueWorkload() implements ReadEverywhere {
         return Operation.enqueue(key, fresh);
     }
 
-    @Internal
     @Override
     public List<Mistake> mistakes(List<String> checks) {
         return checks.contains("queue at-least-once")
@@ -67,7 +64,6 @@ public record QueueWorkload() implements ReadEverywhere {
                         .toList();
     }
 
-    @Internal
     @Override
     public List<ProbeStep> probe(String key, Supplier<String> fresh) {
         return List.of(

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Claims;
@@ -30,7 +29,6 @@ public record Register() implements OwnWorkload {
 
     /// A retired register leaves old data behind. None lives for ever, because a refused compare-and-set can send its
     /// whole key to the search.
-    @Internal
     @Override
     public Optional<KeyLifetime> keyLifetime() {
         return Optional.of(new KeyLifetime(450, 3_000));
@@ -76,14 +74,12 @@ public record Register() implements OwnWorkload {
         return Operation.write(key, fresh);
     }
 
-    @Internal
     @Override
     public List<Mistake> mistakes(List<String> checks) {
         return Mistakes.ofData(checks, Mistake.CAS_IGNORES_VALUE, Mistake.CAS_IGNORES_ABSENT);
     }
 
     /// Sends each form of compare-and-set with a true and with a false condition.
-    @Internal
     @Override
     public List<ProbeStep> probe(String key, Supplier<String> fresh) {
         String overwritten = fresh.get();

@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.workload;
 
 import dev.ordeal.applicationchecks.serial.SerialKeys;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.OwnLoad;
 import java.util.LinkedHashMap;
@@ -12,7 +11,6 @@ import java.util.stream.LongStream;
 
 /// Makes the drawn values of a serial episode fresh. Equal episodes draw the same values, which would collide wherever they serve as ids.
 /// So these get the number of their key, which the check knows how to replace.
-@Internal
 public final class SerialValues {
     /// A range of ids has a fixed number of digits. Amounts begin lower, and must be the same for all keys, since they are added up.
     private static final long LEAST_ID = 100_000;

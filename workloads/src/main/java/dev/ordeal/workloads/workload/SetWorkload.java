@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
@@ -20,7 +19,6 @@ public record SetWorkload() implements ReadEverywhere {
                 List.of(80, 50, 95));
     }
 
-    @Internal
     @Override
     public Optional<KeyLifetime> keyLifetime() {
         return Optional.of(KeyLifetime.OF_COLLECTION);
@@ -31,13 +29,11 @@ public record SetWorkload() implements ReadEverywhere {
         return Operation.add(key, fresh);
     }
 
-    @Internal
     @Override
     public List<Mistake> mistakes(List<String> checks) {
         return Mistake.OF_WRITES;
     }
 
-    @Internal
     @Override
     public List<ProbeStep> probe(String key, Supplier<String> fresh) {
         return List.of();

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.ArrayList;
@@ -30,7 +29,6 @@ public record Sus() implements OwnWorkload {
                 checks);
     }
 
-    @Internal
     @Override
     public Optional<KeyLifetime> keyLifetime() {
         return Optional.of(KeyLifetime.PLANNED);
@@ -60,13 +58,11 @@ public record Sus() implements OwnWorkload {
         return names;
     }
 
-    @Internal
     @Override
     public List<Mistake> mistakes(List<String> checks) {
         return Mistakes.ofData(checks, Mistake.SECOND_DECLARATION);
     }
 
-    @Internal
     @Override
     public List<ProbeStep> probe(String key, Supplier<String> fresh) {
         Operation first = change(key, fresh.get());

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.Operation.Step;
@@ -94,7 +93,6 @@ record Transactions(String name, String description, String writes)
         return operation.steps().stream().map(Step::key).distinct().toList();
     }
 
-    @Internal
     @Override
     public List<Mistake> mistakes(List<String> checks) {
         String level = checks.getFirst();
@@ -110,7 +108,6 @@ record Transactions(String name, String description, String writes)
         return mistakes;
     }
 
-    @Internal
     @Override
     public List<ProbeStep> probe(String key, Supplier<String> fresh) {
         Step read = new Step(Step.READ, key, null);

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import java.util.List;
@@ -19,7 +18,6 @@ public record Watch() implements ReadEverywhere {
                 List.of(90, 60, 95));
     }
 
-    @Internal
     @Override
     public Optional<KeyLifetime> keyLifetime() {
         return Optional.of(KeyLifetime.OF_COLLECTION);
@@ -35,13 +33,11 @@ public record Watch() implements ReadEverywhere {
         return Operation.write(key, fresh);
     }
 
-    @Internal
     @Override
     public List<Mistake> mistakes(List<String> checks) {
         return Mistake.OF_WRITES;
     }
 
-    @Internal
     @Override
     public List<ProbeStep> probe(String key, Supplier<String> fresh) {
         return List.of();

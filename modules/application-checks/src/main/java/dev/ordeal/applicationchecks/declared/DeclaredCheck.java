@@ -2,7 +2,6 @@ package dev.ordeal.applicationchecks.declared;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Finding;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import java.time.Duration;
@@ -74,7 +73,6 @@ public record DeclaredCheck(
     /// The reads of one round.
     ///
     /// @param optional read afterwards, with one attempt each: values that nobody sent, and those of interrupted flows and second copies
-    @Internal
     public record Reads(List<Read> required, List<Read> optional) {
         static Reads of(Stream<Read> required, Stream<Read> optional) {
             Set<Read> distinct = required.collect(Collectors.toCollection(LinkedHashSet::new));
@@ -89,7 +87,6 @@ public record DeclaredCheck(
         return promise.reads(this, history).distinct().toList();
     }
 
-    @Internal
     public Reads allReads(History history) {
         return promise.allReads(this, history);
     }
@@ -101,13 +98,11 @@ public record DeclaredCheck(
         return judge(history, patience, EarlierResult.NONE);
     }
 
-    @Internal
     public Finding judge(History history, Duration patience, EarlierResult earlier) {
         return new ReadRounds(this, history, earlier).finding(patience);
     }
 
     /// What the check expected of its last reads, and what it got, in a few sentences.
-    @Internal
     public List<String> comparisons(History history) {
         return new ReadRounds(this, history, EarlierResult.NONE).comparisons();
     }

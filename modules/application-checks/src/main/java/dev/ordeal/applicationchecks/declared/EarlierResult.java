@@ -3,7 +3,6 @@ package dev.ordeal.applicationchecks.declared;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.api.Internal;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param hasPassed whether it was valid at one of them
 /// @param suspicion the first violation that did not look like late work; null: none
-@Internal
 public record EarlierResult(boolean hasPassed, @Nullable String suspicion, List<String> warnings) {
     public static final EarlierResult NONE = new EarlierResult(false, null, List.of());
 

@@ -1,6 +1,5 @@
 package dev.ordeal.applicationchecks.declared;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
@@ -13,7 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The requests of an operation that was interrupted or sent twice, as its `flow` event lists them.
-@Internal
 public final class FlowRequests {
     private static final String EVENT = "flow";
 

@@ -6,7 +6,6 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Printable;
@@ -54,7 +53,6 @@ public record LateWork(History history, long readNanos, Duration patience) {
     }
 
     /// The finding that asks for a longer wait.
-    @Internal
     public static Finding pending(String check, UndecidedReason reason, List<Evidence> missing) {
         return Finding.undecided(
                 check,
@@ -97,7 +95,6 @@ public record LateWork(History history, long readNanos, Duration patience) {
     }
 
     /// Says why a run read again although nothing was missing.
-    @Internal
     public static String noteOfLateRead(Duration waited) {
         return "read again %s after healing, because a duplicate may come late"
                 .formatted(inWords(waited));

@@ -1,7 +1,6 @@
 package dev.ordeal.applicationchecks.declared;
 
 import dev.ordeal.checker.Compared.Unit;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.events.HttpOutcomes;
 import dev.ordeal.checker.events.HttpOutcomes.HttpOutcome;
 import dev.ordeal.checker.events.HttpOutcomes.Period;
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
 /// No operation gets one of these errors before the first fault. A response that its description lists as regular is no error.
 ///
 /// @param statuses such as `500`, `5xx` or [#NO_RESPONSE]
-@Internal
 public record NoErrors(List<String> statuses) implements Promise {
     public static final String NO_RESPONSE = "no-response";
 

@@ -2,7 +2,6 @@ package dev.ordeal.applicationchecks.declared;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,7 +23,6 @@ public sealed interface Promise permits NoRows, Each, Unique, Total, NoErrors {
         return check.wholeReads(history);
     }
 
-    @Internal
     default DeclaredCheck.Reads allReads(DeclaredCheck check, History history) {
         return DeclaredCheck.Reads.of(reads(check, history), Stream.empty());
     }

@@ -1,6 +1,5 @@
 package dev.ordeal.applicationchecks.declared;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -12,7 +11,6 @@ import java.util.regex.Pattern;
 /// @param logins and `starts`: the names of the operations with `at: session` and `at: start`, in their order
 /// @param environment the placeholders that stand for environment variables
 /// @param sqlClient a command that runs its last argument in the database; empty if there is none
-@Internal
 public record RequestTemplates(
         Map<String, Template> operations,
         List<String> logins,
@@ -31,13 +29,11 @@ public record RequestTemplates(
     /// One operation, which has either steps or statements.
     ///
     /// @param server the name and the port of its service, after `https://` if it speaks TLS
-    @Internal
     public record Template(String server, List<Step> steps, List<String> statements) {}
 
     /// One HTTP request.
     ///
     /// @param credentials `USER:PASSWORD`; empty if it has none
-    @Internal
     public record Step(
             String method,
             String target,
@@ -49,14 +45,12 @@ public record RequestTemplates(
     /// A text, or a multipart form.
     ///
     /// @param isJsonValue whether a string that is only a placeholder gets the type of its value
-    @Internal
     public record Body(String text, boolean isJsonValue, List<Part> parts) {}
 
     /// A field of a multipart form.
     ///
     /// @param filename empty unless it is a file
     /// @param base64 the content of a file of the user, which is sent in place of the text; otherwise empty
-    @Internal
     public record Part(
             String name, String filename, String contentType, String text, String base64) {}
 
@@ -66,7 +60,6 @@ public record RequestTemplates(
     /// @param refusals texts by which a response with a successful status is a refusal
     /// @param redirects how many are followed
     /// @param remark what else the client does, such as polling; empty if nothing
-    @Internal
     public record Reading(
             List<Kept> kept, String result, List<String> refusals, int redirects, String remark) {}
 
@@ -74,6 +67,5 @@ public record RequestTemplates(
     ///
     /// @param source `JSON`, `HEADER`, `COOKIE` or `BODY`
     /// @param pattern whose only group is the value; empty for all of it
-    @Internal
     public record Kept(String name, String source, String place, String pattern) {}
 }

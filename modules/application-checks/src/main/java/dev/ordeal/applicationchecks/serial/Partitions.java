@@ -1,6 +1,5 @@
 package dev.ordeal.applicationchecks.serial;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,7 +7,6 @@ import java.util.TreeMap;
 /// The partitions of the tables. A description may name a partition, but findings name the partitioned table.
 ///
 /// @param byTable the names of the partitions of each partitioned table
-@Internal
 public record Partitions(Map<String, List<String>> byTable) {
     /// The key of the figures of a violation that has its partitions.
     public static final String FIGURE = "partitions";

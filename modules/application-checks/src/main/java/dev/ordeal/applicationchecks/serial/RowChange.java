@@ -1,6 +1,5 @@
 package dev.ordeal.applicationchecks.serial;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /// @param id the values of its primary key; it begins with `#` if the table has none
 /// @param before null if the row is new
 /// @param after null if it is gone
-@Internal
 public record RowChange(
         String table,
         String id,

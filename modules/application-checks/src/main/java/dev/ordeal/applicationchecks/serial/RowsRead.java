@@ -3,7 +3,6 @@ package dev.ordeal.applicationchecks.serial;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Operation;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 /// @param hidden the tables of which row-level security may hide rows from the reader
 /// @param partitions those of each partitioned table whose partitions have changed since the previous read
 /// @param clockMillis the time of day when it ended; null if it was not recorded
-@Internal
 public record RowsRead(
         int number,
         List<RowChange> changes,
@@ -53,7 +51,6 @@ public record RowsRead(
     ///
     /// @param kind `added`, `changed` or `removed`
     /// @param column empty for the list of these rows
-    @Internal
     public record Place(String table, String kind, String column) {
         /// Empty if the field is that of another read.
         public static Optional<Place> of(String path) {

@@ -8,7 +8,6 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import java.time.Duration;
@@ -36,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 /// @param ignored the fields that are never compared
 /// @param accepted by the name of a pair, with or without its [Variant], the fields in which it may differ
 /// @param rows null unless the rows of the database are compared
-@Internal
 public record SerialCheck(
         List<Request> requests,
         List<String> starts,
@@ -105,7 +103,6 @@ public record SerialCheck(
     /// How the rows of the database are compared.
     ///
     /// @param compared the tables that count even if they look like logs, or change by themselves
-    @Internal
     public record Rows(List<String> compared) {}
 
     /// An operation, or one step of it.

@@ -1,7 +1,6 @@
 package dev.ordeal.applicationchecks.serial;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import java.util.List;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// @param state how far the upgrade was, in words
 /// @param keys fresh ones. After the warm-up, those at the same place of two batches get the same requests from the same client
 /// @param reads and `ignored`: as in [SerialCheck]
-@Internal
 public record VersionBatch(
         Stage stage,
         String state,
@@ -25,7 +23,6 @@ public record VersionBatch(
     private static final String EVENT = "version-batch";
 
     /// In the order of a run.
-    @Internal
     public enum Stage {
         /// Shows which operations the old version has.
         WARM_UP,

@@ -8,7 +8,6 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /// Checks an upgrade of an application without any rule of the user, by asking both versions what is correct. What was acknowledged must
 /// still be there, queued jobs must finish, and a request that works on both versions must work in between, and on the
 /// objects of the old version.
-@Internal
 public final class VersionCheck {
     public static final String NAME = "compatible versions";
 

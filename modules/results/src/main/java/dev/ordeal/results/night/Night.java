@@ -1,6 +1,5 @@
 package dev.ordeal.results.night;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.results.migration.NightMigration;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.StoredJson;
@@ -80,7 +79,7 @@ public record Night(
         public static final String EFFECTIVE = "effective ";
 
         /// In the coverage, the opportunities for a mistake are counted under this text and its id.
-        @Internal public static final String OPPORTUNITIES = "opportunities for ";
+        public static final String OPPORTUNITIES = "opportunities for ";
 
         /// Under this name, the coverage has the number of searches and tests that may hide a violation.
         public static final String DOUBTS = "inconclusive results";
@@ -99,7 +98,6 @@ public record Night(
         }
 
         /// The ids of the mistakes that its runs were meant to test, and for which none had an opportunity.
-        @Internal
         public List<String> neverTested() {
             return findZeros(OPPORTUNITIES);
         }

@@ -2,7 +2,6 @@ package dev.ordeal.results.record;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.results.migration.RecordMigration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -191,7 +190,6 @@ public record RunDirectory(Path path) {
     }
 
     /// The requests of the description, with their placeholders.
-    @Internal
     public Path requestTemplates() {
         return path.resolve("operations.json");
     }
@@ -219,13 +217,11 @@ public record RunDirectory(Path path) {
     }
 
     /// What the first screen of the report shows of a violation, for the page of a search.
-    @Internal
     public Path findingCard() {
         return path.resolve("finding.json");
     }
 
     /// The versions of what the run used, as far as the record has them.
-    @Internal
     public Map<String, String> versions() {
         Map<String, String> versions = new TreeMap<>();
         try {

@@ -2,7 +2,6 @@ package dev.ordeal.results.record;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.ordeal.checker.api.Internal;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
@@ -101,7 +100,6 @@ public record RunFacts(
     }
 
     /// Whether the load is the user's own, and these nodes are not replicas of one program.
-    @Internal
     public boolean isOfApplication(List<String> nodeNames) {
         boolean areReplicas =
                 nodeNames.size() > 1 && nodeNames.stream().allMatch(node -> node.matches("n\\d+"));

@@ -1,6 +1,5 @@
 package dev.ordeal.results.record;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// @param experiments one entry for each kind of change that was tried
 /// @param window null if the fault could not be moved, or the experiments did not get that far
 /// @param unfinished why there are no further experiments; empty if all were made
-@Internal
 public record TestedCause(
         String check,
         List<Integer> operations,
@@ -29,7 +27,6 @@ public record TestedCause(
         experiments = List.copyOf(experiments);
     }
 
-    @Internal
     public enum Change {
         NONE,
         WITHOUT_FAULT,
@@ -42,7 +39,6 @@ public record TestedCause(
     }
 
     /// The number of episodes with this change that violated the check, and of those that did not.
-    @Internal
     public record Experiment(Change change, int failed, int passed) {
         public Experiment {
             Objects.requireNonNull(change);
@@ -55,7 +51,6 @@ public record TestedCause(
     /// @param after null if it does so from the first event on
     /// @param before null if it does so up to the last
     /// @param untested how many places between them were not tested
-    @Internal
     public record Window(
             List<String> nodes, @Nullable Point after, @Nullable Point before, int untested) {
         public Window {
@@ -66,7 +61,6 @@ public record TestedCause(
     /// An event as a trigger names it, such as `call COMMIT`.
     ///
     /// @param nth counted from 1, from the beginning of the first request
-    @Internal
     public record Point(String event, int nth) {
         public Point {
             Objects.requireNonNull(event);

@@ -4,7 +4,6 @@ import static dev.ordeal.checker.io.Json.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.descriptions.http.Endpoint;
 import dev.ordeal.descriptions.http.HttpConnection;
 import dev.ordeal.descriptions.http.HttpConnections;
@@ -35,7 +34,6 @@ public record JsonApi(Address server, String paths, String olderPaths) {
     /// Sends a request with these headers and no body, and returns the body of the response.
     ///
     /// @throws IOException also if its status is not 200
-    @Internal
     public byte[] send(String method, String path, Map<String, String> headers, Duration timeout)
             throws IOException {
         return readBody(ask(method, path, headers, new byte[0], timeout));

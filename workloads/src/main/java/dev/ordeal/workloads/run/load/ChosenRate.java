@@ -1,12 +1,10 @@
 package dev.ordeal.workloads.run.load;
 
-import dev.ordeal.checker.api.Internal;
 import java.util.Optional;
 
 /// The rate that a run has chosen for itself, in operations per second.
 ///
 /// @param lowest the rate to which it has slowed down at most; the same if it was never overloaded
-@Internal
 public record ChosenRate(double perSecond, double lowest) {
     /// A note for the record; empty unless the run has slowed down.
     public Optional<String> slowdown() {

@@ -2,7 +2,6 @@ package dev.ordeal.results.report.advice;
 
 import dev.ordeal.applicationchecks.declared.NoErrors;
 import dev.ordeal.checker.Judgement;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.events.HttpOutcomes;
 import dev.ordeal.checker.events.HttpOutcomes.HttpOutcome;
 import dev.ordeal.checker.events.HttpOutcomes.Period;
@@ -27,7 +26,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Warns of HTTP errors that no fault explains. They make operations unknown, so every check passes more easily, and they are often bugs.
-@Internal
 public final class ErrorWarnings {
     private static final int MAX_LENGTH = 120;
     private static final int MAX_LOG_LINES = 200;

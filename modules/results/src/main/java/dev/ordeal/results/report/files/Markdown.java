@@ -1,6 +1,5 @@
 package dev.ordeal.results.report.files;
 
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Printable;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -8,7 +7,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Writes recorded text into Markdown so that it stays text: it makes no link, image, mention or HTML.
-@Internal
 public final class Markdown {
     private static final Pattern BACKTICKS = Pattern.compile("`+");
     private static final Pattern SPECIAL = Pattern.compile("[\\\\`*_\\[\\]<>|~&$!]");

@@ -1,7 +1,6 @@
 package dev.ordeal.results.report.summary;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.events.HttpOutcomes;
 import dev.ordeal.checker.events.HttpOutcomes.HttpOutcome;
 import dev.ordeal.checker.events.HttpOutcomes.Period;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
 /// How often each kind of operation got each status, in one run or in all tries of a search.
 ///
 /// @param counts by the operation, the period, and a label such as `201` or `500 at step 2`
-@Internal
 public record StatusCounts(Map<String, Map<Period, Map<String, Integer>>> counts)
         implements Serializable {
     public static final StatusCounts NONE = new StatusCounts(Map.of());

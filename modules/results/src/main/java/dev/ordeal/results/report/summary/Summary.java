@@ -4,7 +4,6 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.report.findings.Findings;
@@ -55,7 +54,6 @@ public record Summary(String verdict, String sentence, String engine, String rea
     }
 
     /// A sentence of this judgement without the rows that it quotes as JSON, for a reader who gets them as a table.
-    @Internal
     public static String withoutRows(String sentence, Judgement judgement) {
         String brief = sentence;
         for (Finding finding : judgement.violated()) {
