@@ -135,7 +135,7 @@ public final class HistoryAssert {
 
     /// What a test recorded has the names of its own operations, as files have.
     private History inWordsOf(String check) {
-        if (!check.startsWith(LINEARIZABLE) && how.answers().isEmpty()) {
+        if (!check.startsWith(LINEARIZABLE) && how.rules().answers().isEmpty()) {
             return history;
         }
         String model = check.split(Models.FROM, 2)[0].replaceAll(".* ", "");

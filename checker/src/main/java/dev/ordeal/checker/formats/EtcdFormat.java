@@ -53,7 +53,8 @@ record EtcdFormat(String name) implements HistoryFormat {
     public History read(Path file, Import how) throws IOException {
         HistoryBuilder builder = new HistoryBuilder();
         List<Request> requests = new ArrayList<>();
-        long unit = (how.unit() == null ? TimeUnits.NANOSECONDS : how.unit()).nanos();
+        long unit =
+                (how.times().unit() == null ? TimeUnits.NANOSECONDS : how.times().unit()).nanos();
         RequestFields unread = new RequestFields(how.vocabulary());
         JsonObjects.read(
                 file,

@@ -120,7 +120,7 @@ final class Operations {
 
         this.vocabulary = how.vocabulary();
         writtenWords.addAll(vocabulary.initial());
-        this.rules = new OperationNames(how).rules(how.answers());
+        this.rules = new OperationNames(how).rules(how.rules().answers());
     }
 
     /// Whether a column with this name says what was done.

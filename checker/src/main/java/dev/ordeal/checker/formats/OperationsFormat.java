@@ -201,7 +201,7 @@ record OperationsFormat(String name) implements HistoryFormat {
         }
         TimeUnits named = found.isEmpty() ? null : envelope.unit(found.getFirst().fields);
         try {
-            return FileClock.of(times, how.unit() == null ? named : how.unit());
+            return FileClock.of(times, how.times().unit() == null ? named : how.times().unit());
         } catch (HistoryFormatException e) {
             // The first time says what kind they are.
             throw e.in(found.getFirst().line);

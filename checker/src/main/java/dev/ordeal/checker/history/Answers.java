@@ -71,13 +71,13 @@ final class Answers {
         blank = values.find("");
         how = columns.how;
         vocabulary = how.vocabulary();
-        rules = new OperationNames(how).rules(how.answers());
+        rules = new OperationNames(how).rules(how.rules().answers());
     }
 
     /// Changes outcomes and results.
     static Doubts read(HistoryBuilder builder) {
         Import how = builder.columns.how;
-        boolean plain = how.vocabulary().replies().isEmpty() && how.answers().isEmpty();
+        boolean plain = how.vocabulary().replies().isEmpty() && how.rules().answers().isEmpty();
         boolean isInterpreted = builder.columns.verbatim && !how.vocabulary().wholeCalls();
         return plain && !isInterpreted ? Doubts.NONE : new Answers(builder).readAll();
     }
@@ -434,7 +434,7 @@ final class Answers {
             if (mayBecome(name)) {
                 done(values.of(found));
                 rename(name);
-            } else if (how.operations().contains(f + "=" + f)) {
+            } else if (how.rules().operations().contains(f + "=" + f)) {
                 // If it found nothing, it is still a delete that left nothing.
                 done(Values.NONE);
             } else if (Boolean.FALSE.equals(found)) {
@@ -445,7 +445,7 @@ final class Answers {
         /// The user may say that an operation keeps its name, as `--ignore delete` does.
         private boolean mayBecome(String name) {
             return vocabulary.operations().containsKey(name)
-                    && !how.operations().contains(f + "=" + f);
+                    && !how.rules().operations().contains(f + "=" + f);
         }
 
         private void denied(Status why, int found) {
@@ -508,7 +508,7 @@ final class Answers {
 
         @Override
         public boolean hasStrictTypes() {
-            return how.strictTypes();
+            return how.conventions().strictTypes();
         }
 
         @Override

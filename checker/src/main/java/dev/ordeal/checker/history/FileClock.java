@@ -44,7 +44,7 @@ public record FileClock(String field, long unitNanos, long originNanos, List<Str
 
     /// Makes a clock for a file whose events have a field with their time: `time`, or else the first other usual name.
     public static FileClock of(Path file, Import how) throws IOException {
-        FieldRoles roles = new FieldRoles(how.fields());
+        FieldRoles roles = new FieldRoles(how.rules().fields());
         String head = roles.isEmpty() ? Histories.head(file) : roles.inEdn(Histories.head(file));
         Map<String, List<Object>> times = new LinkedHashMap<>();
         Matcher matcher = FIELD.matcher(head);
@@ -56,7 +56,10 @@ public record FileClock(String field, long unitNanos, long originNanos, List<Str
         }
         String field =
                 times.containsKey(TIME) ? TIME : times.keySet().stream().findFirst().orElse(TIME);
-        TimeUnits unit = how.unit() == null ? TimeUnits.inName(field).orElse(null) : how.unit();
+        TimeUnits unit =
+                how.times().unit() == null
+                        ? TimeUnits.inName(field).orElse(null)
+                        : how.times().unit();
         try {
             FileClock clock = of(times.getOrDefault(field, List.of()), unit);
             return new FileClock(field, clock.unitNanos, clock.originNanos, clock.notes);

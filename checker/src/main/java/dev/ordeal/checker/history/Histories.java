@@ -89,7 +89,7 @@ public final class Histories {
     public static History read(Path file, HistoryFormat format, Import how) {
         List<Path> joined = ClientFiles.in(file);
         History history =
-                RenamedFile.isNeeded(file, how.fields())
+                RenamedFile.isNeeded(file, how.rules().fields())
                         ? readRenamed(file, format, how)
                         : readPlain(file, joined, format, how);
         if (joined.isEmpty()) {
@@ -123,8 +123,8 @@ public final class Histories {
 
     private static History readRenamed(Path file, HistoryFormat format, Import how) {
         List<String> notes = new ArrayList<>();
-        try (PlainFile renamed = RenamedFile.of(file, how.fields(), notes::add)) {
-            boolean sorted = how.sorted() || Files.isDirectory(file);
+        try (PlainFile renamed = RenamedFile.of(file, how.rules().fields(), notes::add)) {
+            boolean sorted = how.times().sorted() || Files.isDirectory(file);
             History history =
                     read(renamed.path(), format, how.withFields(List.of()).withSorted(sorted));
             for (String note : notes) {
@@ -141,7 +141,7 @@ public final class Histories {
         format.write(history, file);
     }
 
-    /// Recognizes the format of a file whose fields have [names of their own][Import#fields].
+    /// Recognizes the format of a file whose fields have [names of their own][Import.Rules#fields].
     public static HistoryFormat sniff(Path file, List<String> fields) {
         if (!RenamedFile.isNeeded(file, fields)) {
             return sniff(file);

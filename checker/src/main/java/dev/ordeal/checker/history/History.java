@@ -204,9 +204,9 @@ public final class History {
         return columns.timed;
     }
 
-    /// Whether it was read with [Import#strictTypes].
+    /// Whether it was read with [Import.Conventions#strictTypes].
     public boolean hasStrictTypes() {
-        return columns.how.strictTypes();
+        return columns.how.conventions().strictTypes();
     }
 
     public long endNanos() {

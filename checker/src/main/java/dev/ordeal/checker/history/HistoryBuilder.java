@@ -181,7 +181,7 @@ public final class HistoryBuilder {
 
     /// Values that come from Java objects have their types, so the number 5 is not taken for a text "5" that was written.
     private Result toResult(@Nullable Object value) {
-        if (!columns.how.strictTypes()) {
+        if (!columns.how.conventions().strictTypes()) {
             columns.how = columns.how.withStrictTypes(true);
         }
         return value instanceof Result result

@@ -106,7 +106,7 @@ final class HistoryLines {
     HistoryLines(Import how, FileClock clock, boolean own) {
         this.how = how;
         this.operations = new OperationNames(how);
-        this.rules = new OperationNames(how).rules(how.answers());
+        this.rules = new OperationNames(how).rules(how.rules().answers());
         this.requests = new RequestLines(columns, how, rules);
         this.clock = clock;
         this.own = own;
@@ -164,7 +164,8 @@ final class HistoryLines {
         if (!invokes && line.result != Values.NONE) {
             takeResult(line, f);
         }
-        if (how.tuples() && (own ? line.value > Values.ABSENT : values.isList(line.value))) {
+        if (how.conventions().tuples()
+                && (own ? line.value > Values.ABSENT : values.isList(line.value))) {
             if (!values.isList(line.value) || values.listSize(line.value) != 2) {
                 throw new HistoryFormatException(
                         "the value " + values.get(line.value) + " is not a tuple [key value]");
@@ -172,7 +173,10 @@ final class HistoryLines {
             int key = values.element(line.value, 0);
             line.key = key == Values.ABSENT ? Values.NONE : key;
             line.value = values.element(line.value, 1);
-        } else if (!how.tuples() && invokes && READS.contains(f) && isTuple(line.value)) {
+        } else if (!how.conventions().tuples()
+                && invokes
+                && READS.contains(f)
+                && isTuple(line.value)) {
             throw new HistoryFormatException(
                     "a %s is invoked with %s: these are [key value] tuples of Jepsen's independent keys, to be read with --tuples"
                             .formatted(f, values.get(line.value)));
@@ -336,7 +340,7 @@ final class HistoryLines {
 
     private void takeResult(Line line, String f) {
         Reply reply = how.vocabulary().replies().getOrDefault(f, Reply.OWN);
-        if (reply == Reply.OWN || reply == Reply.STEPS || how.tuples()) {
+        if (reply == Reply.OWN || reply == Reply.STEPS || how.conventions().tuples()) {
             unused.add("result");
         } else if (line.result > Values.ABSENT || line.value == Values.NONE) {
             line.value = line.result;
@@ -387,7 +391,7 @@ final class HistoryLines {
                 return Values.NONE;
             }
             nils |= READS.contains(f);
-            return how.nilIsUnknown() ? Values.NONE : Values.ABSENT;
+            return how.conventions().nilIsUnknown() ? Values.NONE : Values.ABSENT;
         }
         return type.equals("invoke") && f.equals("write") ? line.value : Values.NONE;
     }
@@ -441,7 +445,7 @@ final class HistoryLines {
         }
         if (open >= 0 && line.key != Values.NONE && line.key != columns.key[open]) {
             int called = columns.key[open];
-            if (called != Values.NONE || !how.tuples()) {
+            if (called != Values.NONE || !how.conventions().tuples()) {
                 String other = called == Values.NONE ? "no key" : "key " + values.get(called);
                 throw new HistoryFormatException(
                         "returns from key %s, but its call was of %s: both must have the same key"
@@ -478,7 +482,7 @@ final class HistoryLines {
     /// Whether a failure says that the operation found another value than it expected.
     private boolean observes(Line line, String f) {
         return (f.equals("cas") || f.equals("declare"))
-                && (line.error == mismatch || (how.refusals() && line.error < 0));
+                && (line.error == mismatch || (how.conventions().refusals() && line.error < 0));
     }
 
     /// @param coarse whether to look for times that are too coarse
@@ -489,7 +493,7 @@ final class HistoryLines {
             builder.untimed();
         }
         if (nils) {
-            String meaning = how.nilIsUnknown() ? "a read of any value" : "absent";
+            String meaning = how.conventions().nilIsUnknown() ? "a read of any value" : "absent";
             builder.note("a read of nil was taken as " + meaning);
         }
         operations.notes().forEach(builder::note);

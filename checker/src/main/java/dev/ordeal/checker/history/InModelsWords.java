@@ -22,7 +22,7 @@ public final class InModelsWords extends HistoryCopy {
     public static History of(History history, Import how) {
         History translated = translate(history, how);
         OperationNames names = new OperationNames(how);
-        Map<String, UserRules> rules = names.rules(how.answers());
+        Map<String, UserRules> rules = names.rules(how.rules().answers());
         List<UnreadField> unread = new ArrayList<>(history.doubts().unread());
         unread.removeIf(field ->
                 rules.getOrDefault(names.of(field.f()), new UserRules()).names(field.name()));
@@ -32,7 +32,7 @@ public final class InModelsWords extends HistoryCopy {
     private static History translate(History history, Import how) {
         var again = history.doubts().again;
         if (again != null) {
-            String[] rules = how.answers().toArray(String[]::new);
+            String[] rules = how.rules().answers().toArray(String[]::new);
             return again.apply(first ->
                     first.withModel(how.model())
                             .withVocabulary(how.vocabulary())
@@ -43,7 +43,8 @@ public final class InModelsWords extends HistoryCopy {
         for (int rank = 0; rank < operationAt.length; rank++) {
             words.event(rank, operationAt[rank]);
         }
-        words.copy.columns.how = how.withStrictTypes(how.strictTypes() || history.hasStrictTypes());
+        words.copy.columns.how =
+                how.withStrictTypes(how.conventions().strictTypes() || history.hasStrictTypes());
         words.copy.columns.verbatim = history.columns.verbatim;
         words.copy.columns.line = history.columns.line;
         words.copy.columns.others = history.columns.others;

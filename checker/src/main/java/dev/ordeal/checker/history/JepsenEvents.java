@@ -38,7 +38,7 @@ public final class JepsenEvents {
     public JepsenEvents(Import how, FileClock clock) {
         this.how = how;
         this.clock = clock;
-        this.roles = new FieldRoles(how.fields());
+        this.roles = new FieldRoles(how.rules().fields());
         this.lines = new HistoryLines(how, clock, false);
         this.builder = lines.builder;
     }
@@ -51,7 +51,7 @@ public final class JepsenEvents {
                     Map<?, ?> renamed = roles.isEmpty() ? operation : roles.apply(operation);
                     if (isRemark(renamed)) {
                         lines.remark(line);
-                    } else if (how.sorted()) {
+                    } else if (how.times().sorted()) {
                         wait(line, renamed);
                     } else {
                         take(line, renamed);

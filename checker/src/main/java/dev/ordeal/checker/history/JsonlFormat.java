@@ -12,7 +12,7 @@ record JsonlFormat(String name) implements HistoryFormat {
 
     @Override
     public History read(Path file, Import how) throws IOException {
-        if (!how.sorted()) {
+        if (!how.times().sorted()) {
             return JsonlReader.read(file, how);
         }
         // Sorting needs all lines at once, which the fast reader never keeps.

@@ -74,7 +74,7 @@ final class JsonlReader {
             }
         }
         // Our own writer's times have a known unit.
-        return lines.history(how.unit() == null);
+        return lines.history(how.times().unit() == null);
     }
 
     private void event(long number) throws IOException {

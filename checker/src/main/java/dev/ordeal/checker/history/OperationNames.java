@@ -26,7 +26,7 @@ public final class OperationNames {
 
     public OperationNames(Import how) {
         vocabulary = how.vocabulary();
-        for (String name : how.operations()) {
+        for (String name : how.rules().operations()) {
             int equals = name.indexOf('=');
             if (equals < 0) {
                 numbered.add(name.strip());

@@ -14,7 +14,7 @@ import java.util.Set;
 /// Takes a value that was read for the one that was written, if they differ only in their spelling: the text `"5"` and the number 5, or
 /// `(nil)` and nothing. JSON, SQL and many stores turn one into the other, which is no violation. Where both were written to a key, they stay
 /// as they are; but a store that increments a key decides itself what it keeps there, so that they are one, unless its answers have both
-/// too. The keys `7` and `"7"` are one. [Import#strictTypes] keeps all numbers and texts apart. [ValuePlaces] says which parts
+/// too. The keys `7` and `"7"` are one. [Import.Conventions#strictTypes] keeps all numbers and texts apart. [ValuePlaces] says which parts
 /// of an answer are values.
 final class Spellings {
     /// Operations whose answers are numbers or tokens, and no values.
@@ -68,7 +68,7 @@ final class Spellings {
             return List.of();
         }
         Spellings spellings = new Spellings(columns);
-        if (!columns.how.strictTypes()) {
+        if (!columns.how.conventions().strictTypes()) {
             spellings.unifyKeys();
         }
         if (spellings.readsOthers()) {
@@ -262,7 +262,7 @@ final class Spellings {
     }
 
     private int other(int value, int spelled) {
-        if (columns.how.strictTypes()) {
+        if (columns.how.conventions().strictTypes()) {
             return value;
         }
         respelled |= value != spelled;

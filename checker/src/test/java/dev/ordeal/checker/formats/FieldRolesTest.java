@@ -33,7 +33,7 @@ final class FieldRolesTest {
                         .withModel("kv")
                         .withVocabulary(KnownOperations.of(KV))
                         .withFields(List.of(rules.split(",")));
-        return Histories.read(file, Histories.sniff(file, how.fields()), how);
+        return Histories.read(file, Histories.sniff(file, how.rules().fields()), how);
     }
 
     @ParameterizedTest

@@ -67,7 +67,7 @@ public final class RequestsTest {
                         default -> how.withAnswers(words[i + 1]);
                     };
         }
-        return Histories.read(file, Histories.sniff(file, how.fields()), how);
+        return Histories.read(file, Histories.sniff(file, how.rules().fields()), how);
     }
 
     private Checked check(String text, String model, String options) throws IOException {

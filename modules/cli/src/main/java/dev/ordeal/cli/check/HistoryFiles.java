@@ -236,7 +236,7 @@ final class HistoryFiles implements Serializable {
         Import how =
                 usual.withNilUnknown("unknown".equals(nil))
                         .withTuples(tuples)
-                        .withRefusals(refusals || usual.refusals())
+                        .withRefusals(refusals || usual.conventions().refusals())
                         .withUnit(
                                 Optional.ofNullable(unit).flatMap(TimeUnits::labelled).orElse(null))
                         .withSorted(sorted)

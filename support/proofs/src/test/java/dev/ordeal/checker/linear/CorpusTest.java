@@ -66,7 +66,9 @@ class CorpusTest {
                                         for (boolean refusals : new boolean[] {false, true}) {
                                             if (!format.equals(Formats.JEPSEN_EDN)
                                                     && (nilIsUnknown
-                                                            || refusals != usual.refusals())) {
+                                                            || refusals
+                                                                    != usual.conventions()
+                                                                            .refusals())) {
                                                 continue;
                                             }
                                             History history =
