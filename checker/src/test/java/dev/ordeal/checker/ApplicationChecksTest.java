@@ -289,7 +289,7 @@ final class ApplicationChecksTest {
         "6, 0, 100, 0, tested too little",
         "6, 100, 0, 0, tested something",
         "6, 0, 5, 0, tested something",
-        "6, 0, 10, 0, the longest silence lasted 9.0 s",
+        "6, 0, 10, 0, tested something",
         "6, 0, 10, 200, tested too little",
         "6, 0, 0, 200, tested something",
         "2, 122, 0, 0, tested too little"

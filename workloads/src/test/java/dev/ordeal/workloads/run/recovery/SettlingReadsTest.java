@@ -169,10 +169,10 @@ final class SettlingReadsTest {
     }
 
     @Test
-    void aPlanOfVersionEightHasNoRounds() {
+    void anOldPlanGetsTodaysRounds() {
         String old =
                 PlanJson.write(plan("", 6)).replaceFirst("\"version\": \\d+", "\"version\": 8");
 
-        assertThat(FinalRound.allIn(run(PlanJson.read(old), store -> {}).history)).isEmpty();
+        assertThat(FinalRound.allIn(run(PlanJson.read(old), store -> {}).history)).isNotEmpty();
     }
 }
