@@ -115,6 +115,7 @@ final class ArchitectureTest {
                     READERS_OF_IDS,
                     "PlanJson",
                     "PlanText",
+                    "UserChecks",
                     "Journal",
                     "CorpusFile",
                     "SearchShard");

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// run waits, and the words of a violation can at most make the check undecided.
 ///
 /// @param patience how long after healing work may be late
-/// @param decidesByWords whether a violation with such words counts at once, as in the records of earlier releases
+/// @param decidesByWords whether a violation with such words counts at once, because the record says that its run did not wait for it
 record ProgramWait(
         CheckProgram program, Duration patience, EarlierResult earlier, boolean decidesByWords) {
     /// The finding of a program that has passed.

@@ -19,6 +19,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.HistoryWriter;
 import dev.ordeal.nemesis.system.CheckProgram;
+import dev.ordeal.results.migration.RecordMigration;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.plan.Patience;
@@ -38,20 +39,19 @@ import org.jspecify.annotations.Nullable;
 /// The user's checks of a run: `checks.json` in its folder. Whoever gets a record of somebody else must be able
 /// to judge it without running what it names, so each program has a [mark][UserMark] that only this user's runs have.
 ///
-/// @param declared null in older records
 /// @param programsWaitSeconds and `declaredWaitSeconds`: the run's [Patience]
 /// @param waitsWhateverTheWords false if the words of a program's violation decide
-/// @param earlier by the names of the checks; null in older records
+/// @param earlier by the names of the checks
 /// @param serial null unless the run has serial episodes
 /// @param comparesVersions whether the run has the [VersionCheck]
 /// @param test null unless a test in Java has checks of its own
 public record UserChecks(
         List<Stored> programs,
-        @Nullable List<DeclaredCheck> declared,
+        List<DeclaredCheck> declared,
         long programsWaitSeconds,
         long declaredWaitSeconds,
         boolean waitsWhateverTheWords,
-        @Nullable Map<String, EarlierResult> earlier,
+        Map<String, EarlierResult> earlier,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialCheck serial,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean comparesVersions,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TestChecks test) {
@@ -158,7 +158,11 @@ public record UserChecks(
     }
 
     private static Stream<UserChecks> read(RunDirectory directory) {
-        return StoredJson.find(directory.path().resolve(FILE), UserChecks.class).stream();
+        return StoredJson.find(
+                directory.path().resolve(FILE),
+                UserChecks.class,
+                json -> RecordMigration.upgrade(FILE, json))
+                .stream();
     }
 
     /// The serial check as it was configured for a run.
@@ -186,9 +190,7 @@ public record UserChecks(
     }
 
     private EarlierResult earlierOf(String check) {
-        return earlier == null
-                ? EarlierResult.NONE
-                : earlier.getOrDefault(check, EarlierResult.NONE);
+        return earlier.getOrDefault(check, EarlierResult.NONE);
     }
 
     private Stream<Check> programChecks(Path history) {
@@ -201,7 +203,7 @@ public record UserChecks(
             return Stream.of(
                     Check.of(SerialCheck.NAME, (record, bounds) -> serial.judge(record.history())));
         }
-        boolean hasNoOwn = programs.isEmpty() && (declared == null || declared.isEmpty());
+        boolean hasNoOwn = programs.isEmpty() && declared.isEmpty();
         Check versions =
                 Check.of(
                         VersionCheck.NAME,
@@ -210,8 +212,7 @@ public record UserChecks(
                                         record.history(), cleanStartOf(directory), hasNoOwn));
         return Stream.concat(
                 comparesVersions ? Stream.of(versions) : Stream.empty(),
-                Stream.ofNullable(declared)
-                        .flatMap(List::stream)
+                declared.stream()
                         .map(check ->
                                 Check.of(
                                         check.name(),

@@ -17,7 +17,7 @@ public record ExploredResult(String bug, List<Hunt> faulty, @Nullable Hunt contr
     ///
     /// @param cpuSeconds until the symptom showed, or else until the end
     /// @param others the causes of other violations
-    /// @param undecided the tries without a verdict; null in the results of earlier releases
+    /// @param undecided the tries without a verdict; null if they were not counted
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Hunt(
             long seed,

@@ -38,6 +38,15 @@ public final class RecordMigration {
             // The first builds tested only our own service.
             spec.put("system", "ordeal-raft");
         }
+        if (file.equals("checks.json") && tree instanceof ObjectNode checks) {
+            // The first releases had only check programs, and ran each of them once.
+            if (!checks.hasNonNull("declared")) {
+                checks.putArray("declared");
+            }
+            if (!checks.hasNonNull("earlier")) {
+                checks.putObject("earlier");
+            }
+        }
         if (file.equals("requests.jsonl")) {
             List<ObjectNode> requests =
                     tree.valueStream()

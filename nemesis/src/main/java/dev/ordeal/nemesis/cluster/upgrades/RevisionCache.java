@@ -19,8 +19,8 @@ public final class RevisionCache {
         return UserCache.directory().resolve("revisions");
     }
 
-    /// Each working tree has its own, because it gets that tree's untracked files. Those of 0.4.0 have no suffix, and are not used,
-    /// because they may have got today's `.env` in place of their own.
+    /// Each working tree has its own, because it gets that tree's untracked files. The suffix is the version of the layout, so that a checkout
+    /// with another one is never used.
     public static Path directoryOf(Path workingTree, String commit) {
         return directory()
                 .resolve(
