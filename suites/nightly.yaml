@@ -3,7 +3,6 @@
 # It needs Docker. short.yaml is a night of five minutes.
 name: ordeal-raft
 budget: 3h
-fail_on: unlisted
 keep: {runs: 500, days: 30, size: 2, per_bug: 3}
 campaigns:
   containers:

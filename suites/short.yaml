@@ -3,7 +3,6 @@
 # It needs Docker. nightly.yaml is the full night.
 name: ordeal-raft-short
 budget: 5m
-fail_on: unlisted
 campaigns:
   containers:
     run: register

@@ -287,7 +287,7 @@ final class ReleasedFilesTest {
                         "--revision=two",
                         "--results=" + results);
         assertThat(out.toString()).contains("KNOWN " + signature).doesNotContain("NEW");
-        assertThat(code).isZero();
+        assertThat(code).isOne();
     }
 
     @ParameterizedTest

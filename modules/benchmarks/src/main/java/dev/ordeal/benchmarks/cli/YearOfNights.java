@@ -31,7 +31,6 @@ final class YearOfNights {
 
     private static String suite(String options) {
         return """
-        fail_on: unlisted
         keep: {runs: %s, per_bug: 3}
         campaigns: {small: {run: register, cluster: sim, load: plain, nodes: 3, keys: 1, rate: 50, time: 1s, runs: 2%s}}
         """

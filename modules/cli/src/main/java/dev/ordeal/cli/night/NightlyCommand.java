@@ -49,9 +49,9 @@ import picocli.CommandLine.TypeConversionException;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:no violation, or only known ones",
-            "1:a new violation (with fail_on: unlisted, any that is not listed), or a stored run whose verdict changed",
-            "2:no new violation, but too little was tested",
+            "0:no violation, or only those that the suite lists under known",
+            "1:a violation that is not listed, or a stored run whose verdict changed",
+            "2:no such violation, but too little was tested",
             "254:bad arguments, or an invalid suite",
             "255:the environment of a campaign is broken, or the tool itself failed"
         },

@@ -83,7 +83,7 @@ record Suite(
         Duration budget = budget(all);
         int goneAfter = all.number("gone_after", 1, 1_000).orElse(1);
         int undecided = all.number("undecided_percent", 0, 100).orElse(10);
-        String failOn = all.optionalText("fail_on").orElse("new");
+        String failOn = all.optionalText("fail_on").orElse("unlisted");
         if (!List.of("new", "unlisted").contains(failOn)) {
             all.problem("fail_on", "fail_on must be new or unlisted, not " + failOn);
         }

@@ -74,7 +74,7 @@ final class NightlyCommandTest {
         assertThat(Signatures.read(folder).all().getFirst().smallest().repeats())
                 .contains("2 of 2");
 
-        assertThat(night("2026-03-02", STALE_READS)).isZero();
+        assertThat(night("2026-03-02", STALE_READS, "fail_on: new")).isZero();
         assertThat(summary("2026-03-02").signatures())
                 .extracting(Seen::id, Seen::state)
                 .containsExactly(tuple(seen.id(), State.KNOWN));
@@ -132,17 +132,16 @@ final class NightlyCommandTest {
     }
 
     @Test
-    void aSuiteCanFailUntilAViolationIsListed() throws IOException {
-        String strict = "fail_on: unlisted";
-        assertThat(night("2026-03-01", STALE_READS, strict)).isOne();
+    void aNightFailsUntilAViolationIsListed() throws IOException {
+        assertThat(night("2026-03-01", STALE_READS)).isOne();
         String id = summary("2026-03-01").signatures().getFirst().id();
 
-        assertThat(night("2026-03-02", STALE_READS, strict)).isOne();
+        assertThat(night("2026-03-02", STALE_READS)).isOne();
         assertThat(out.toString()).contains("KNOWN " + id, "until it is fixed");
         assertThat(folder.resolve("nights/2026-03-02/junit.xml")).content().contains("<failure");
 
         String known = "known: {'%s': {issue: '17', until: 2027-01-01}}".formatted(id);
-        assertThat(night("2026-03-03", STALE_READS, strict, known)).as("%s", out).isZero();
+        assertThat(night("2026-03-03", STALE_READS, known)).as("%s", out).isZero();
     }
 
     /// One run is too short for four kinds of faults, which makes the night undecided, and not the run.

@@ -82,7 +82,7 @@ final class LaboratoryNightsTest {
         assertThat(Signatures.read(folder).all().getFirst().smallest().repeats())
                 .contains("2 of 2");
 
-        assertThat(night("2026-03-02", "bug: vote-in-memory")).isZero();
+        assertThat(night("2026-03-02", "bug: vote-in-memory")).isOne();
         assertThat(summary("2026-03-02").signatures())
                 .extracting(Seen::id, Seen::state)
                 .containsExactly(tuple(seen.id(), State.KNOWN));
