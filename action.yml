@@ -9,7 +9,7 @@ inputs:
     description: The suite for ordeal nightly.
     default: suite.yaml
   regressions:
-    description: The directory or file for ordeal retest. By default the directory regressions, if it has any findings.
+    description: The directory or file for ordeal retest. By default the directory regressions. While that has no findings, the action searches for two minutes instead.
   retest-options:
     description: Options for ordeal retest, separated by spaces, such as --tries 10.
   upgrade-from:
@@ -18,7 +18,7 @@ inputs:
     description: With true, the search of the upgrade is skipped if no service differs from that revision. Otherwise the job then fails as undecided.
     default: 'false'
   explore-options:
-    description: Options for these two searches, separated by spaces, such as --budget 5m.
+    description: Options for the searches of the mode retest, separated by spaces, such as --budget 5m.
   nightly-options:
     description: Options for ordeal nightly, separated by spaces, such as --budget 30m.
   working-directory:
