@@ -27,7 +27,7 @@ public final class HistoryAssert {
 
     private final History history;
     private Import how = Import.USUAL;
-    private Undecided undecided = Undecided.ABORTS;
+    private Undecided undecided = Undecided.FAILS;
 
     /// The time for minimizing the evidence. It is short, because there may be many seeds.
     private Bounds bounds = Bounds.defaults().withExplainTime(Duration.ofSeconds(2));
@@ -38,7 +38,7 @@ public final class HistoryAssert {
         this.history = history;
     }
 
-    /// Sets the result of the test if the judge cannot decide; by default the test is aborted.
+    /// Sets the result of the test if the judge cannot decide; by default the test fails.
     public HistoryAssert undecided(Undecided then) {
         undecided = then;
         return this;
@@ -65,8 +65,7 @@ public final class HistoryAssert {
     /// Asserts that the history is linearizable: each operation took effect at one moment between its call and its return.
     ///
     /// @param model of the object: `register`, `cas-register`, `counter`, `set`, `queue`, …
-    /// @throws AssertionFailedError with the operations that cannot be explained
-    /// @throws TestAbortedException if the judge cannot decide
+    /// @throws AssertionFailedError with the operations that cannot be explained, or if the judge cannot decide
     public HistoryAssert isLinearizable(String model) {
         requireModel(model);
         return passes(LINEARIZABLE + model);
@@ -74,8 +73,7 @@ public final class HistoryAssert {
 
     /// Asserts that the history is linearizable by a model of your own, such as one from [Model#of].
     ///
-    /// @throws AssertionFailedError with the operations that cannot be explained
-    /// @throws TestAbortedException if the judge cannot decide
+    /// @throws AssertionFailedError with the operations that cannot be explained, or if the judge cannot decide
     public HistoryAssert isLinearizable(Model<?> model) {
         History read =
                 InModelsWords.of(
@@ -121,7 +119,7 @@ public final class HistoryAssert {
 
     /// Ends the test with this message, unless the verdict is good.
     static void require(Verdict verdict, Undecided then, String message) {
-        if (verdict instanceof Verdict.Undecided && then != Undecided.FAILS) {
+        if (verdict instanceof Verdict.Undecided && then == Undecided.ABORTS) {
             throw new TestAbortedException(message);
         }
         if (!(verdict instanceof Verdict.Valid)) {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.extension.ConditionEvaluationResult.enabled;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
-import dev.ordeal.junit.OrdealTest.Undecided;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.workloads.session.JudgedRun;
 import java.io.IOException;
@@ -117,8 +116,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             if (!test.model().isEmpty()) {
                 ordeal.expect(test.model());
             }
-            Repeatable repeatable =
-                    test.repeatable() ? new Repeatable(seed, ordeal, test.races()) : null;
+            Repeatable repeatable = test.repeatable() ? new Repeatable(seed, ordeal, test) : null;
             OfSeed ofSeed = new OfSeed(this, getDisplayName(0), ordeal, repeatable);
             return repeatable == null ? List.of(ofSeed) : List.of(ofSeed, repeatable);
         }
@@ -217,7 +215,8 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
                 String message =
                         name
                                 + ": no fault took effect, so the clients had nothing to survive: let them work longer, ordeal.time(Duration.ofSeconds(10))";
-                HistoryAssert.require(new Verdict.Undecided(message), undecidedChaos(), message);
+                HistoryAssert.require(
+                        new Verdict.Undecided(message), invocation.test().undecided(), message);
             }
         }
 
@@ -231,12 +230,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
                                 .answers(ordeal.answers.toArray(String[]::new))
                                 .reportTo(page)
                                 .judge(check);
-                decide(
-                        context,
-                        judged.judgement().verdict(),
-                        judged.text().strip(),
-                        files,
-                        invocation.test().undecided());
+                decide(context, judged.judgement().verdict(), judged.text().strip(), files);
             }
         }
 
@@ -266,12 +260,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
                 if (outcome.run() == null && outcome.verdict() instanceof Verdict.Valid) {
                     context.publishReportEntry(name, outcome.text());
                 }
-                decide(
-                        context,
-                        outcome.verdict(),
-                        outcome.text(),
-                        listFiles(outcome),
-                        undecidedChaos());
+                decide(context, outcome.verdict(), outcome.text(), listFiles(outcome));
             }
         }
 
@@ -304,11 +293,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         }
 
         private void decide(
-                ExtensionContext context,
-                Verdict verdict,
-                String sentence,
-                String files,
-                Undecided ifUndecided) {
+                ExtensionContext context, Verdict verdict, String sentence, String files) {
             if (verdict instanceof Verdict.Valid) {
                 return;
             }
@@ -316,14 +301,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             publish(context);
             String all = story.isEmpty() ? sentence : sentence + System.lineSeparator() + story;
             String message = "%s: %s%n%s%s".formatted(name, all, repeated(), files);
-            HistoryAssert.require(verdict, ifUndecided, message);
-        }
-
-        /// An aborted test leaves the build green, so a chaos run that tested nothing is aborted only on request.
-        private Undecided undecidedChaos() {
-            return invocation.test().undecided() == Undecided.ABORTS
-                    ? Undecided.ABORTS
-                    : Undecided.FAILS;
+            HistoryAssert.require(verdict, invocation.test().undecided(), message);
         }
 
         private String repeated() {

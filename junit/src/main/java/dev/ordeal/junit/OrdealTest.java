@@ -43,16 +43,13 @@ public @interface OrdealTest {
     boolean races() default true;
 
     /// The result of a test if the judge cannot decide.
-    Undecided undecided() default Undecided.FAILS_FOR_CHAOS;
+    Undecided undecided() default Undecided.FAILS;
 
     /// The possible results of a test whose history is undecided.
     enum Undecided {
-        /// The test is aborted: neither passed nor failed.
+        /// The test is aborted: neither passed nor failed. The build succeeds.
         ABORTS,
         /// The test fails.
-        FAILS,
-        /// The test fails if it [runs a system][Ordeal#system(java.nio.file.Path)], or if none of its faults took effect.
-        /// It is aborted if only the history of its own calls is undecided.
-        FAILS_FOR_CHAOS
+        FAILS
     }
 }

@@ -17,15 +17,15 @@ import org.opentest4j.TestAbortedException;
 final class Repeatable implements InvocationInterceptor {
     private final long seed;
     private final Ordeal ordeal;
-    private final boolean races;
+    private final OrdealTest annotation;
     private List<Path> classPath = List.of();
     private @Nullable Request request;
     private @Nullable Reply reply;
 
-    Repeatable(long seed, Ordeal ordeal, boolean races) {
+    Repeatable(long seed, Ordeal ordeal, OrdealTest annotation) {
         this.seed = seed;
         this.ordeal = ordeal;
-        this.races = races;
+        this.annotation = annotation;
     }
 
     @Override
@@ -55,7 +55,7 @@ final class Repeatable implements InvocationInterceptor {
         try {
             Path folder = ordeal.folder().toAbsolutePath();
             Request.Test test = Request.Test.of(context, folder.resolveSibling("temporary"));
-            request = new Request(test, seed, folder.toString(), null, races, false);
+            request = new Request(test, seed, folder.toString(), null, annotation.races(), false);
             classPath = VirtualJvm.classPath(context);
             String debugger = VirtualJvm.FIRST.waitsFor();
             if (!debugger.isEmpty()) {
@@ -109,7 +109,7 @@ final class Repeatable implements InvocationInterceptor {
 
     /// Runs the seed once more, and says what its threads did to each other; empty if they did nothing.
     ///
-    /// @throws TestAbortedException if the seed runs differently elsewhere
+    /// If the seed runs differently there, the test ends as undecided.
     String confirm() {
         if (request == null) {
             return "";
@@ -126,12 +126,16 @@ final class Repeatable implements InvocationInterceptor {
         VirtualJvm.FIRST.run(classPath, request.with(seed, request.folder(), one.toString()));
         VirtualJvm.SECOND.run(classPath, request.with(seed, again.toString(), other.toString()));
         Optional<Steps.Difference> difference = Steps.difference(one, other);
-        throw new TestAbortedException(
-                String.format(
-                        "seed %s: UNDECIDED: it failed, but ran differently in another JVM, so it depends on something that the seed does not control%n%s",
-                        seed,
-                        difference
-                                .map(Object::toString)
-                                .orElse("the difference did not show again")));
+        String message =
+                "seed %s: UNDECIDED: it failed, but ran differently in another JVM, so it depends on something that the seed does not control%n%s"
+                        .formatted(
+                                seed,
+                                difference
+                                        .map(Object::toString)
+                                        .orElse("the difference did not show again"));
+        if (annotation.undecided() == OrdealTest.Undecided.ABORTS) {
+            throw new TestAbortedException(message);
+        }
+        throw new AssertionFailedError(message);
     }
 }

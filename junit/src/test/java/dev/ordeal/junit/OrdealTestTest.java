@@ -332,7 +332,7 @@ final class OrdealTestTest {
     }
 
     @Test
-    void whatCannotBeDecidedAbortsOrFails() {
+    void whatCannotBeDecidedFailsUnlessItMayAbort() {
         Recorder recorder = new Recorder();
         RecordedClient client = recorder.client(1);
         client.call("frobnicate", "x", null, () -> 1);
@@ -343,10 +343,10 @@ final class OrdealTestTest {
         client.write("x", 1, () -> {});
         HistoryAssert none = assertThat(more).within(java.time.Duration.ZERO);
         assertThatThrownBy(() -> none.isLinearizable("register"))
-                .isInstanceOf(TestAbortedException.class);
-        assertThatThrownBy(
-                        () -> none.undecided(OrdealTest.Undecided.FAILS).isLinearizable("register"))
                 .isInstanceOf(AssertionFailedError.class);
+        assertThatThrownBy(() ->
+                        none.undecided(OrdealTest.Undecided.ABORTS).isLinearizable("register"))
+                .isInstanceOf(TestAbortedException.class);
         assertThatThrownBy(() -> none.passes("serialisable list-append"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith(

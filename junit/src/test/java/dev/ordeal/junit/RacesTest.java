@@ -58,13 +58,14 @@ final class RacesTest {
         "wrongLock, data race: count of Mistakes"
     })
     void aMistakeIsFoundWithinTheUsualSeeds(String method, String kind) {
-        // An undecided seed is aborted, and a failure of the tool is no AssertionError.
+        // A failure of the tool is no AssertionError.
         assertThat(run(Mistakes.class, method))
                 .singleElement()
                 .isInstanceOf(AssertionError.class)
                 .extracting(Throwable::getMessage)
                 .asString()
-                .containsPattern(kind);
+                .containsPattern(kind)
+                .doesNotContain("UNDECIDED");
         assertThat(run(Correct.class, method)).isEmpty();
     }
 

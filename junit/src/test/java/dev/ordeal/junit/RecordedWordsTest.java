@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import org.opentest4j.AssertionFailedError;
-import org.opentest4j.TestAbortedException;
 
 /// Tests record operations with the names and answers of their own clients, as files have them.
 final class RecordedWordsTest {
@@ -48,17 +47,14 @@ final class RecordedWordsTest {
         ann.call("incr", "n", null, () -> 0);
         bob.call("incr", "n", null, () -> 1);
         assertThatThrownBy(() -> assertThat(recorder).isLinearizable("counter"))
-                .isInstanceOf(TestAbortedException.class)
+                .isInstanceOf(AssertionFailedError.class)
                 .hasMessageContaining("increment=old");
-        assertThat(recorder)
-                .undecided(OrdealTest.Undecided.FAILS)
-                .answers("incr=old")
-                .isLinearizable("counter");
+        assertThat(recorder).answers("incr=old").isLinearizable("counter");
         assertThatThrownBy(() -> assertThat(recorder).answers("incr=new").isLinearizable("counter"))
                 .isInstanceOf(AssertionFailedError.class);
     }
 
-    @OrdealTest(seeds = 1, undecided = OrdealTest.Undecided.FAILS)
+    @OrdealTest(seeds = 1)
     void soDoesATestWithSeeds(Ordeal ordeal) {
         ordeal.expect("counter").answers("incr=old");
         ordeal.recorder().client(1).call("incr", "n", null, () -> 0);

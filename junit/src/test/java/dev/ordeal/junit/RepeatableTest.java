@@ -26,7 +26,6 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
 import org.opentest4j.AssertionFailedError;
-import org.opentest4j.TestAbortedException;
 
 /// Runs repeatable tests of users, whose seeds decide how threads interleave.
 @Tag("nightly")
@@ -218,7 +217,7 @@ final class RepeatableTest {
     void whatNoSeedDecidesIsNamedAndNotBelieved() {
         assertThat(run("filesRemember"))
                 .singleElement()
-                .isInstanceOf(TestAbortedException.class)
+                .isInstanceOf(AssertionError.class)
                 .satisfies(thrown ->
                         assertThat(thrown.getMessage())
                                 .startsWith("seed 1: UNDECIDED: ")
