@@ -65,7 +65,7 @@ final class ReleasedFindingsIT extends StoredProjectTests {
                                 "nightly suite.yaml --date 2026-12-03 --revision two --results night"))
                 .contains("KNOWN " + id, "warning: the id " + id, title)
                 .doesNotContain("NEW")
-                .endsWith("exit code 0");
+                .endsWith("exit code 1");
     }
 
     @Test

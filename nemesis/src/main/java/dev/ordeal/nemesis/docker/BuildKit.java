@@ -1,11 +1,11 @@
 package dev.ordeal.nemesis.docker;
 
+import dev.ordeal.nemesis.cluster.Deadline;
 import dev.ordeal.nemesis.cluster.ExitWords;
 import dev.ordeal.nemesis.cluster.LocalShell;
 import dev.ordeal.nemesis.system.Shell;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,36 +13,32 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
-/// Builds the Dockerfiles that the engine's legacy builder cannot. BuildKit needs a session with the command `docker`: docker-java has
-/// none, and a recent `docker` needs its plugin buildx for it.
+/// Builds images with BuildKit wherever it is available, as `docker build` does. BuildKit needs a session with the command `docker`:
+/// docker-java has none, and a recent `docker` needs its plugin buildx for it.
 public final class BuildKit {
-    private static final Pattern FEATURE =
-            Pattern.compile(
-                    """
-                    (?imx) ^[\\ \\t]* (?:
-                        (COPY|ADD|RUN) [\\s\\\\]+ (?:--\\S+[\\s\\\\]+)*?
-                            (--(?:chmod|mount|link|network|security|parents|exclude|checksum|keep-git-dir)) \\b
-                      | (COPY|RUN) [\\ \\t] (?:[^\\n"']*[\\ \\t])? (<<) -? ["']? [a-z_]
-                      | (FROM) [\\ \\t]+ (--platform=\\$) )
-                    """);
+    /// What to add to the error of a build that had to do without it.
+    public static final String HINT =
+            "BuildKit was not available; if the Dockerfile needs it, install the command docker with its plugin buildx";
 
     /// What a `docker` prints if it, or its engine, cannot use BuildKit.
     private static final Pattern UNAVAILABLE =
             Pattern.compile(
                     "(?i)buildx component is missing|buildkit (is )?not supported|requires buildkit");
 
+    /// An attestation has the time of its build, so it would give an unchanged image a new id.
+    private static final Map<String, String> VARIABLES =
+            Map.of(
+                    "DOCKER_BUILDKIT", "1",
+                    "BUILDKIT_PROGRESS", "plain",
+                    "BUILDX_NO_DEFAULT_ATTESTATIONS", "1");
+
     private static final Duration LIMIT = Duration.ofHours(1);
     private static final int QUOTED_LINES = 6;
 
-    /// A build has failed, or BuildKit is not available. The message says why.
+    /// A build has failed. The message says why.
     public static final class Failed extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -53,52 +49,44 @@ public final class BuildKit {
 
     private BuildKit() {}
 
-    /// Returns the first instruction of a Dockerfile that needs BuildKit, such as `COPY --chmod`; empty if there is none.
-    public static Optional<String> findFeature(Path dockerfile) throws IOException {
-        Matcher found =
-                FEATURE.matcher(new String(Files.readAllBytes(dockerfile), StandardCharsets.UTF_8));
-        if (!found.find()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                IntStream.rangeClosed(1, found.groupCount())
-                        .mapToObj(found::group)
-                        .filter(Objects::nonNull)
-                        .collect(Collectors.joining(" ")));
-    }
-
-    /// Runs `docker build` with the first `docker` on the `PATH` that can use BuildKit.
+    /// Runs `docker build` with the first `docker` on the `PATH` that reaches an engine and can use BuildKit there.
     ///
-    /// @param feature what needs BuildKit, for the message if none can
+    /// @param engineId as in `docker info`
     /// @param arguments those after `build`
-    /// @throws Failed if no image was built
-    public static void build(String feature, List<String> arguments) throws IOException {
-        build(feature, arguments, System.getenv().getOrDefault("PATH", ""));
+    /// @return false if no `docker` can, or if the user has set `DOCKER_BUILDKIT=0`
+    /// @throws Failed if the build has failed
+    public static boolean build(String engineId, List<String> arguments) throws IOException {
+        return !"0".equals(System.getenv("DOCKER_BUILDKIT"))
+                && build(engineId, arguments, System.getenv().getOrDefault("PATH", ""));
     }
 
-    static void build(String feature, List<String> arguments, String path) throws IOException {
-        List<Path> clients = findClients(path);
-        for (Path docker : clients) {
+    static boolean build(String engineId, List<String> arguments, String path) throws IOException {
+        for (Path docker : findClients(path)) {
+            if (!reaches(docker, engineId)) {
+                continue;
+            }
             List<String> command = new ArrayList<>(List.of(docker.toString(), "build"));
             command.addAll(arguments);
-            Map<String, String> environment =
-                    Map.of("DOCKER_BUILDKIT", "1", "BUILDKIT_PROGRESS", "plain");
-            Shell.Exit exit =
-                    LocalShell.PLAIN.run(new Shell.Job(command, environment, Path.of("/")), LIMIT);
+            Shell.Exit exit = run(command, LIMIT);
             if (exit.code() == 0) {
-                return;
+                return true;
             }
             if (!UNAVAILABLE.matcher(exit.errors()).find()) {
                 throw new Failed(describeFailure(exit));
             }
         }
-        throw new Failed(
-                "its %s needs BuildKit, %s, or build the image yourself and name it instead"
-                        .formatted(
-                                feature,
-                                clients.isEmpty()
-                                        ? "and the command docker is not installed: install it with its plugin buildx"
-                                        : "which the command docker cannot use here: install its plugin buildx"));
+        return false;
+    }
+
+    /// Whether this client talks to that engine. A build for another one would leave the old image in place.
+    private static boolean reaches(Path docker, String engineId) throws IOException {
+        Shell.Exit info =
+                run(List.of(docker.toString(), "info", "--format", "{{.ID}}"), Deadline.LIMIT);
+        return info.code() == 0 && info.output().strip().equals(engineId);
+    }
+
+    private static Shell.Exit run(List<String> command, Duration limit) throws IOException {
+        return LocalShell.PLAIN.run(new Shell.Job(command, VARIABLES, Path.of("/")), limit);
     }
 
     private static List<Path> findClients(String path) throws IOException {

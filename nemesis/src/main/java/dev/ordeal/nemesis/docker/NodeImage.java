@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -38,7 +39,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The image for nodes. If it is built from a folder, its name has a digest of that, so it is built again only when that changes.
+/// The image for nodes. If it comes from a folder, each run builds it, because only the engine's cache knows all that it depends on. Its
+/// name has a digest of the folder, so that the two versions of an upgrade share an image only if their folders are equal.
 record NodeImage(String name) {
     private static final Logger LOG = LoggerFactory.getLogger(NodeImage.class);
     private static final String REPOSITORY = "ordeal-node";
@@ -52,6 +54,17 @@ record NodeImage(String name) {
     private static final Pattern DEFAULT_BASE = Pattern.compile("BASE_IMAGE=debian:([a-z]+)");
 
     private static final String BASE_VARIABLE = "ORDEAL_BASE_IMAGE";
+
+    /// The label of an image that has got the Java of this machine.
+    private static final String LENT_JAVA = "dev.ordeal.image.lent-java";
+
+    /// What BuildKit prints if it cannot get a base image.
+    private static final Pattern MISSING_BASE =
+            Pattern.compile("load metadata for|failed to resolve");
+
+    private static final String BASE_HINT =
+            "where no registry can be reached, make a base with .ci/base-image --local or name one in "
+                    + BASE_VARIABLE;
 
     /// An image that the user has named. It is pulled if the engine lacks it.
     private static NodeImage named(String name, DockerClient docker, Consumer<String> notes) {
@@ -83,7 +96,7 @@ record NodeImage(String name) {
                 .isPresent();
     }
 
-    /// The image of a system, which is pulled or built if the engine lacks it.
+    /// The image of a system, which is built, or pulled if the engine lacks it.
     static NodeImage of(ContainerImage system, DockerClient docker, Consumer<String> notes) {
         return system.imageName()
                 .map(name -> named(name, docker, notes))
@@ -102,28 +115,42 @@ record NodeImage(String name) {
                 Optional.ofNullable(System.getenv(BASE_VARIABLE))
                         .filter(name -> !name.isBlank())
                         .or(() -> localBase(folder, docker));
-        // The base may have been rebuilt under the same name.
-        String baseId =
-                base.flatMap(name -> inspect(docker, name))
-                        .map(InspectImageResponse::getId)
-                        .orElse("");
-        String name = REPOSITORY + ":" + hash(folder, base.orElse("") + baseId);
-        if (inspect(docker, name).isEmpty()) {
+        String name = REPOSITORY + ":" + hash(folder, base.orElse(""));
+        Optional<InspectImageResponse> earlier = inspect(docker, name);
+        if (earlier.isEmpty()) {
             notes.accept("building the nodes' image, which later runs reuse");
-            Optional<String> failure = build(docker, folder, folder, base, name);
+        }
+        Build build = new Build(docker, folder, base, name);
+        Optional<String> failure;
+        // The engine does not cache a failure, so each run would wait for it again.
+        if (system instanceof LendsJava lender
+                && earlier.filter(NodeImage::hasLentJava).isPresent()) {
+            failure = build.runWithJavaOf(lender);
+        } else {
+            failure = build.run();
             if (system instanceof LendsJava lender
                     && failure.orElse("").contains(LendsJava.NO_JAVA)) {
                 notes.accept("its base offers no Java 21, so it gets the Java of this machine");
-                failure = build(docker, lender.imageFolderWithJava(), folder, base, name);
+                failure = build.runWithJavaOf(lender);
             }
-            if (failure.isPresent()) {
-                throw new ClusterException(
-                        "the nodes' image cannot be built from %s: %s"
-                                .formatted(folder, failure.get()));
-            }
-            removeOlder(docker, folder, name);
         }
+        if (failure.isPresent()) {
+            throw new ClusterException(
+                    "the nodes' image cannot be built from %s: %s"
+                            .formatted(folder, failure.get()));
+        }
+        removeOlder(docker, folder, name);
+        earlier.flatMap(image -> inspect(docker, image.getId()))
+                .filter(image -> image.getRepoTags() == null || image.getRepoTags().isEmpty())
+                .ifPresent(replaced -> remove(docker, replaced.getId()));
         return new NodeImage(name);
+    }
+
+    private static boolean hasLentJava(InspectImageResponse image) {
+        return Optional.ofNullable(image.getConfig())
+                .map(ContainerConfig::getLabels)
+                .filter(labels -> labels.containsKey(LENT_JAVA))
+                .isPresent();
     }
 
     /// The base that `.ci/base-image` has made because no registry answers, if possible of the Dockerfile's own release.
@@ -151,13 +178,17 @@ record NodeImage(String name) {
         for (Image image : ofFolder) {
             for (String tag : image.getRepoTags() == null ? new String[0] : image.getRepoTags()) {
                 if (OURS.matcher(tag).matches() && !tag.endsWith(newest)) {
-                    try {
-                        docker.removeImageCmd(tag).exec();
-                    } catch (ConflictException | NotFoundException e) {
-                        LOG.debug("{} is still used, or gone already", tag);
-                    }
+                    remove(docker, tag);
                 }
             }
+        }
+    }
+
+    private static void remove(DockerClient docker, String image) {
+        try {
+            docker.removeImageCmd(image).exec();
+        } catch (ConflictException | NotFoundException e) {
+            LOG.debug("{} is still used, or gone already", image);
         }
     }
 
@@ -169,49 +200,52 @@ record NodeImage(String name) {
         }
     }
 
-    /// Returns why the build has failed; empty if it has succeeded.
-    ///
-    /// @param context the files to build from: `folder`, or a copy with more files
-    private static Optional<String> build(
-            DockerClient docker, Path context, Path folder, Optional<String> base, String name) {
-        Path dockerfile = context.resolve("Dockerfile");
-        Optional<String> feature =
-                ClusterException.attempt(
-                        "read " + dockerfile, () -> BuildKit.findFeature(dockerfile));
-        if (feature.isPresent()) {
-            List<String> arguments =
-                    new ArrayList<>(
-                            List.of(
-                                    "--tag=" + name,
-                                    "--label=" + OwnerLabels.IMAGE_FOLDER + "=" + folder));
+    /// The build of the image with this name. Its methods return why it has failed; empty if it has succeeded.
+    private record Build(DockerClient docker, Path folder, Optional<String> base, String name) {
+        Optional<String> run() {
+            return run(folder, Map.of(OwnerLabels.IMAGE_FOLDER, folder.toString()));
+        }
+
+        Optional<String> runWithJavaOf(LendsJava lender) {
+            return run(
+                    lender.imageFolderWithJava(),
+                    Map.of(OwnerLabels.IMAGE_FOLDER, folder.toString(), LENT_JAVA, "true"));
+        }
+
+        private Optional<String> run(Path context, Map<String, String> labels) {
+            List<String> arguments = new ArrayList<>(List.of("--tag=" + name));
+            labels.forEach((key, value) -> arguments.add("--label=" + key + "=" + value));
             base.ifPresent(image -> arguments.add("--build-arg=BASE_IMAGE=" + image));
             arguments.add(context.toAbsolutePath().toString());
             try {
-                BuildKit.build(feature.get(), arguments);
+                return BuildKit.build(String.valueOf(docker.infoCmd().exec().getId()), arguments)
+                        ? Optional.empty()
+                        : runLegacyBuilder(context, labels);
             } catch (IOException e) {
-                return Optional.of(String.valueOf(e.getMessage()));
+                String why = String.valueOf(e.getMessage());
+                return Optional.of(MISSING_BASE.matcher(why).find() ? why + "; " + BASE_HINT : why);
             }
-            return inspect(docker, name).isPresent()
-                    ? Optional.empty()
-                    : Optional.of(
-                            "the command docker has built it for another engine: set DOCKER_HOST");
         }
-        BuildOutput output = new BuildOutput();
-        try (BuildImageCmd build =
-                docker.buildImageCmd(context.toFile())
-                        .withTags(Set.of(name))
-                        .withLabels(Map.of(OwnerLabels.IMAGE_FOLDER, folder.toString()))
-                        .withForcerm(true)) {
-            base.ifPresent(image -> build.withBuildArg("BASE_IMAGE", image));
-            build.exec(output).awaitImageId();
-            return Optional.empty();
-        } catch (DockerClientException | DockerException e) {
-            return Optional.of(
-                    output.ofLastCommand()
-                            .map(lines -> "%s (%s)".formatted(lines, EngineCalls.describe(e)))
-                            .orElse(
-                                    "%s; where no registry can be reached, make a base with .ci/base-image --local or name one in %s"
-                                            .formatted(EngineCalls.describe(e), BASE_VARIABLE)));
+
+        private Optional<String> runLegacyBuilder(Path context, Map<String, String> labels) {
+            BuildOutput output = new BuildOutput();
+            try (BuildImageCmd build =
+                    docker.buildImageCmd(context.toFile())
+                            .withTags(Set.of(name))
+                            .withLabels(new TreeMap<>(labels))
+                            .withForcerm(true)) {
+                base.ifPresent(image -> build.withBuildArg("BASE_IMAGE", image));
+                build.exec(output).awaitImageId();
+                return Optional.empty();
+            } catch (DockerClientException | DockerException e) {
+                String why = EngineCalls.describe(e);
+                return Optional.of(
+                        output.ofLastCommand()
+                                        .map(lines -> "%s (%s)".formatted(lines, why))
+                                        .orElse(why + "; " + BASE_HINT)
+                                + ". "
+                                + BuildKit.HINT);
+            }
         }
     }
 

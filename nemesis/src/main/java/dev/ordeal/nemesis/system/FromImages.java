@@ -21,11 +21,6 @@ public interface FromImages {
     /// @param notes takes sentences about what takes long
     void prepareImages(Consumer<String> notes);
 
-    /// The services whose images are built from the user's sources, but cannot be built here, so that an earlier build runs.
-    default List<String> servicesOfEarlierBuilds() {
-        return List.of();
-    }
-
     Container container(NodeId node);
 
     /// That of a node or a job.

@@ -7,12 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 final class BuildKitTest {
     private static final String WITHOUT_BUILDX =
@@ -20,38 +16,12 @@ final class BuildKitTest {
 
     @TempDir Path directory;
 
-    /// `~` stands for a line break.
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            value = {
-                "COPY --chmod=755 a /a                 | COPY --chmod",
-                "copy --from=build --link /a /a        | copy --link",
-                "RUN --mount=type=cache,target=/c make | RUN --mount",
-                "RUN \\~  --mount=type=cache,target=/c make | RUN --mount",
-                "RUN <<EOF~make~EOF                    | RUN <<",
-                "RUN cat <<-'END' > /a~text~END        | RUN <<",
-                "FROM --platform=$BUILDPLATFORM golang | FROM --platform=$",
-                "FROM --platform=linux/amd64 golang    |",
-                "COPY --chown=app --from=build /a /a   |",
-                "RUN rsync --chmod=644 a b             |",
-                "RUN echo $((1 << 3)) 'a <<b'          |",
-                "ENV A=1~# COPY --chmod=755 a /a       |"
-            })
-    void findsWhatTheLegacyBuilderLacks(String lines, @Nullable String feature) throws IOException {
-        Path dockerfile =
-                Files.writeString(
-                        directory.resolve("Dockerfile"),
-                        "FROM scratch\n" + lines.replace('~', '\n') + "\n");
-
-        assertThat(BuildKit.findFeature(dockerfile)).isEqualTo(Optional.ofNullable(feature));
-    }
-
-    /// Returns the directory of a program `docker` that runs this script.
-    private String installClient(String name, String script) throws IOException {
+    /// Returns the directory of a program `docker` that talks to this engine, and runs this script for a build.
+    private String installClient(String name, String engineId, String script) throws IOException {
         Path docker = Files.createDirectory(directory.resolve(name)).resolve("docker");
-        Files.writeString(docker, "#!/bin/sh\n" + script + "\n");
+        Files.writeString(
+                docker,
+                "#!/bin/sh\n[ $1 != info ] || exec echo %s\n%s\n".formatted(engineId, script));
         assertThat(docker.toFile().setExecutable(true)).isTrue();
         return directory.resolve(name).toString();
     }
@@ -60,31 +30,34 @@ final class BuildKitTest {
     void aClientWithoutBuildxIsPassedOver() throws IOException {
         Path mark = directory.resolve("built");
         String path =
-                installClient("new", WITHOUT_BUILDX)
+                installClient("new", "ours", WITHOUT_BUILDX)
                         + ":"
-                        + installClient("old", "echo $DOCKER_BUILDKIT $1 > \"$2\"");
+                        + installClient("old", "ours", "echo $DOCKER_BUILDKIT $1 > \"$2\"");
 
-        BuildKit.build("COPY --chmod", List.of(mark.toString()), path);
+        assertThat(BuildKit.build("ours", List.of(mark.toString()), path)).isTrue();
 
         assertThat(mark).hasContent("1 build");
     }
 
     @Test
-    void theMessageSaysWhatIsMissing() throws IOException {
-        for (String path : List.of(directory.toString(), installClient("new", WITHOUT_BUILDX))) {
-            assertThatThrownBy(() -> BuildKit.build("COPY --chmod", List.of("."), path))
-                    .hasMessageContainingAll("COPY --chmod", "buildx");
+    void itIsUnavailableWithoutAClientThatHasBuildxAndReachesTheEngine() throws IOException {
+        for (String path :
+                List.of(
+                        directory.toString(),
+                        installClient("new", "ours", WITHOUT_BUILDX),
+                        installClient("elsewhere", "another", "true"))) {
+            assertThat(BuildKit.build("ours", List.of("."), path)).isFalse();
         }
     }
 
     @Test
     void aFailedBuildIsNotRepeatedWithAnotherClient() throws IOException {
         String path =
-                installClient("first", "echo 'make: no rule' >&2; exit 1")
+                installClient("first", "ours", "echo 'make: no rule' >&2; exit 1")
                         + ":"
-                        + installClient("second", "true");
+                        + installClient("second", "ours", "true");
 
-        assertThatThrownBy(() -> BuildKit.build("RUN --mount", List.of("."), path))
+        assertThatThrownBy(() -> BuildKit.build("ours", List.of("."), path))
                 .hasMessage("make: no rule");
     }
 }

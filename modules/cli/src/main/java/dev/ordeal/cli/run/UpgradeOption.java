@@ -96,15 +96,12 @@ final class UpgradeOption {
             return true;
         }
         ReplacedServices services = OldSystems.replacedServices(spec, messages::println);
-        if (services.areNone() && skipsUnchanged) {
+        if (services.replaced().isEmpty() && skipsUnchanged) {
             return false;
         }
         if (services.replaced().isEmpty()) {
             messages.println(
-                    "the upgrade replaces no service, so it can prove nothing"
-                            + (services.areNone()
-                                    ? ". With --skip-unchanged, that is a success"
-                                    : ""));
+                    "the upgrade replaces no service, so it can prove nothing. With --skip-unchanged, that is a success");
         } else if (spec.services().areNamed()) {
             messages.println(
                     "the upgrade replaces "

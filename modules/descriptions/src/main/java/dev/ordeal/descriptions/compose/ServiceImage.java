@@ -83,14 +83,6 @@ public final class ServiceImage {
         }
     }
 
-    public boolean isOfEarlierBuild() {
-        try {
-            return images.isOfEarlierBuild(source);
-        } catch (IOException e) {
-            throw failure(e);
-        }
-    }
-
     private List<MountPoint> mountPoints() {
         return Stream.concat(
                         declaredMounts()

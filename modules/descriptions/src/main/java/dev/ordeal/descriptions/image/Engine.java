@@ -1,6 +1,7 @@
 package dev.ordeal.descriptions.image;
 
 import dev.ordeal.descriptions.fetch.Commands;
+import dev.ordeal.nemesis.cluster.Deadline;
 import dev.ordeal.nemesis.cluster.ResultsDirectories;
 import dev.ordeal.nemesis.docker.BuildKit;
 import java.io.File;
@@ -42,11 +43,11 @@ record Engine(String program, ImageCache cache) {
         }
     }
 
-    /// Builds an image if its inputs have changed, or pulls it if the engine lacks it, and returns its id in the cache.
+    /// Builds an image, or pulls it if the engine lacks it, and returns its id in the cache. Only the engine's own cache decides whether
+    /// an earlier build is current.
     String fetch(ImageSource source, Consumer<String> notes) throws IOException {
         ImageSource.Build build = source.build();
-        // Released compose files often keep `build`, although they come without the sources.
-        if (build == null || (!Files.exists(build.dockerfile()) && !source.name().isEmpty())) {
+        if (build == null || !source.isBuilt()) {
             if (build != null) {
                 notes.accept(
                         "there is no %s, so %s runs the image %s"
@@ -54,32 +55,8 @@ record Engine(String program, ImageCache cache) {
             }
             return unpacked(pulled(source.name(), notes), source, notes);
         }
-        Optional<String> inputs = inputsOf(build);
-        Optional<String> earlier =
-                inputs.isPresent() ? cache.recall(inputs.get()) : Optional.empty();
-        if (earlier.isPresent()) {
-            return earlier.get();
-        }
         notes.accept("building the image of " + source.service());
-        String id = unpacked(built(build), source, notes);
-        // A file that was saved during the build may or may not be in the image.
-        if (inputs.isPresent() && inputs.equals(inputsOf(build))) {
-            cache.remember(inputs.get(), id);
-        }
-        return id;
-    }
-
-    /// Empty if they cannot be read; then the build says what is wrong.
-    private Optional<String> inputsOf(ImageSource.Build build) {
-        try {
-            return BuildInputs.digest(
-                    build,
-                    run(List.of("images", "--format", "{{.Repository}}:{{.Tag}} {{.ID}}"))
-                            .lines()
-                            .toList());
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        return unpacked(built(build), source, notes);
     }
 
     private String unpacked(String inEngine, ImageSource source, Consumer<String> notes)
@@ -141,24 +118,24 @@ record Engine(String program, ImageCache cache) {
                                     dockerfile.toString()));
             words.addAll(build.options());
             words.add(context.toString());
-            Optional<String> feature =
-                    program.equals("docker") ? BuildKit.findFeature(dockerfile) : Optional.empty();
-            buildUntilExit(words, feature.orElse(""), "--tag=" + tag);
+            buildUntilExit(words, "--tag=" + tag);
             return id(tag);
         } catch (BuildKit.Failed e) {
             throw new IOException(build.dockerfile() + " cannot be built: " + e.getMessage(), e);
         } catch (Commands.Failed e) {
             // Not its command line, whose arguments may be secrets.
-            throw new IOException(build.dockerfile() + " cannot be built: " + e.lastWords());
+            throw new IOException(
+                    build.dockerfile()
+                            + " cannot be built: "
+                            + e.lastWords()
+                            + (isDocker() ? ". " + BuildKit.HINT : ""));
         }
     }
 
     /// Runs a build that ends with this process, also if a signal ends that.
     ///
-    /// @param buildKitFeature what needs BuildKit; empty if nothing does
     /// @param mark an argument by which the build's process is found
-    private void buildUntilExit(List<String> words, String buildKitFeature, String mark)
-            throws IOException {
+    private void buildUntilExit(List<String> words, String mark) throws IOException {
         Thread hook =
                 new Thread(() ->
                         ProcessHandle.current()
@@ -168,10 +145,8 @@ record Engine(String program, ImageCache cache) {
                                 .forEach(ProcessHandle::destroy));
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            if (buildKitFeature.isEmpty()) {
+            if (!isDocker() || !BuildKit.build(engineId(), words.subList(1, words.size()))) {
                 String unused = run(words);
-            } else {
-                BuildKit.build(buildKitFeature, words.subList(1, words.size()));
             }
         } finally {
             try {
@@ -179,6 +154,20 @@ record Engine(String program, ImageCache cache) {
             } catch (IllegalStateException exiting) {
                 // The hook has ended the build.
             }
+        }
+    }
+
+    private boolean isDocker() {
+        return program.equals("docker");
+    }
+
+    /// Empty if the engine has none, such as a Podman that is installed under the name `docker`.
+    private String engineId() throws IOException {
+        try {
+            return Commands.standardOutput(
+                    List.of(program, "info", "--format", "{{.ID}}"), Path.of("/"), Deadline.LIMIT);
+        } catch (Commands.Failed e) {
+            return "";
         }
     }
 

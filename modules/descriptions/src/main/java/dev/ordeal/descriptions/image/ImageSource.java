@@ -1,5 +1,6 @@
 package dev.ordeal.descriptions.image;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 public record ImageSource(String name, String service, @Nullable Build build) {
     /// The arguments of `docker build`.
     public record Build(Path context, Path dockerfile, List<String> options) {}
+
+    /// Whether the image comes from the user's sources. Released compose files often keep `build`, although they come without them.
+    boolean isBuilt() {
+        return build != null && (name.isEmpty() || Files.exists(build.dockerfile()));
+    }
 
     /// Whether the image would have this tag.
     ///

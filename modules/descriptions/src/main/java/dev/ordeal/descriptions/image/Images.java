@@ -17,10 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/// Gets images and unpacks them: from the files of `docker save`, otherwise from an engine, otherwise as they were the last time.
+/// Gets images and unpacks them: from the files of `docker save`, otherwise from an engine, otherwise, unless they are built, as they were the last time.
 /// A run in virtual time cannot ask an engine, so they are [prepared][#prepare] before it, and only [looked up][#prepared] in it.
 public final class Images {
     /// A process asks once, so that all runs of a search have the same images. Only [#prepare] uses it.
@@ -65,18 +64,6 @@ public final class Images {
                 cache.root(key),
                 directory -> UnpackedImage.write(directory, cache, id, mountPoints));
         cache.remember(name(source, mountPoints), key);
-    }
-
-    /// Whether the image is to be built, but neither an engine nor an archive provides it.
-    public boolean isOfEarlierBuild(ImageSource source) throws IOException {
-        if (source.build() == null || Engine.find(cache).isPresent()) {
-            return false;
-        }
-        AtomicBoolean isSaved = new AtomicBoolean();
-        synchronized (PREPARED) {
-            cache.update(() -> isSaved.set(saved(source, note -> {}).isPresent()));
-        }
-        return !isSaved.get();
     }
 
     public UnpackedImage prepared(ImageSource source, List<MountPoint> mountPoints)
@@ -147,29 +134,24 @@ public final class Images {
         String id = fetched.get(source.key());
         if (id == null) {
             Optional<Engine> engine = Engine.find(cache);
-            id = engine.isPresent() ? engine.get().fetch(source, notes) : earlier(source, notes);
+            id = engine.isPresent() ? engine.get().fetch(source, notes) : earlier(source);
             cache.remember(source.key(), id);
             fetched.put(source.key(), id);
         }
         return id;
     }
 
-    private String earlier(ImageSource source, Consumer<String> notes) throws IOException {
+    /// Returns the image that an engine gave the last time. One that is built is never taken, because only an engine can tell whether
+    /// it is current.
+    private String earlier(ImageSource source) throws IOException {
         String name = source.name().isEmpty() ? "PROJECT-" + source.service() : source.name();
-        String id =
-                cache.recall(source.key())
-                        .orElseThrow(() ->
-                                new IOException(
-                                        archives.isEmpty()
-                                                ? "no Docker engine answers. Start one, or elsewhere run  docker save -o images.tar %s  and add  images: [images.tar]  under compose"
-                                                        .formatted(name)
-                                                : "no file of compose.images has %s, and no Docker engine answers: save it, too"
-                                                        .formatted(name)));
-        if (source.build() != null) {
-            notes.accept(
-                    "no Docker engine answers, so %s runs as it was last built: later changes in %s are not tested"
-                            .formatted(source.service(), source.build().context()));
-        }
-        return id;
+        Optional<String> id = source.isBuilt() ? Optional.empty() : cache.recall(source.key());
+        return id.orElseThrow(() ->
+                new IOException(
+                        archives.isEmpty()
+                                ? "no Docker engine answers. Start one, or elsewhere run  docker save -o images.tar %s  and add  images: [images.tar]  under compose"
+                                        .formatted(name)
+                                : "no file of compose.images has %s, and no Docker engine answers: save it, too"
+                                        .formatted(name)));
     }
 }

@@ -49,14 +49,6 @@ class ImageSystem extends YamlSystem implements FromImages {
     }
 
     @Override
-    public List<String> servicesOfEarlierBuilds() {
-        return composed.file.services().stream()
-                .filter(service -> composed.image(service).isOfEarlierBuild())
-                .map(service -> service.name)
-                .toList();
-    }
-
-    @Override
     public Container container(NodeId node) {
         return composed.image(serviceOf(node)).container();
     }

@@ -2,8 +2,6 @@ package dev.ordeal.search.regression;
 
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.history.Printable;
-import dev.ordeal.nemesis.system.FromImages;
-import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.search.Search;
 import dev.ordeal.search.Tally;
 import dev.ordeal.search.Tally.Conclusion;
@@ -11,7 +9,6 @@ import dev.ordeal.search.Try;
 import dev.ordeal.search.regression.Retest.Answer;
 import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.Confirmed;
-import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class RetestTally {
     private final Regression regression;
     private final Tally.Thresholds needed;
-    private final List<String> staleServices;
     private final Set<String> injectedFaults = new HashSet<>();
     private int tries;
     private int valid;
@@ -47,14 +43,6 @@ final class RetestTally {
         // Many variants of a shrunk plan leave the check nothing to compare.
         needed =
                 new Tally.Thresholds(minTries, Math.ceilDiv(minTries, 2), 100, OptionalInt.empty());
-        staleServices = staleServices(regression.plan().spec());
-    }
-
-    private static List<String> staleServices(RunSpec spec) {
-        return Systems.named(spec.system()).map(spec.cluster()::running).orElse(null)
-                        instanceof FromImages images
-                ? images.servicesOfEarlierBuilds()
-                : List.of();
     }
 
     void count(Try run) {
@@ -103,7 +91,7 @@ final class RetestTally {
 
     /// Whether further tries would prove nothing.
     boolean isHopeless() {
-        return failuresInARow >= Search.MAX_FAILURES || !staleServices.isEmpty();
+        return failuresInARow >= Search.MAX_FAILURES;
     }
 
     /// The check that found the bug, if it no longer judges the plan.
@@ -119,9 +107,7 @@ final class RetestTally {
                 new Tally()
                         .count(ExitCode.VALID, tested)
                         .count(ExitCode.UNDECIDED, tries - tested)
-                        .note(
-                                Conclusion.VIOLATION,
-                                staleServices.isEmpty() && (expected != null || other != null))
+                        .note(Conclusion.VIOLATION, expected != null || other != null)
                         .note(Conclusion.INTERRUPTED, wasInterrupted)
                         .note(Conclusion.DOUBT, doubt().isPresent())
                         .note(Conclusion.NOT_EXERCISED, notExercised.isPresent())
@@ -193,11 +179,6 @@ final class RetestTally {
     }
 
     private Optional<String> doubt() {
-        if (!staleServices.isEmpty()) {
-            return Optional.of(
-                    "no Docker engine answers, so %s ran as last built, and not from today's sources: start an engine, or save a new image under compose.images"
-                            .formatted(String.join(", ", staleServices)));
-        }
         return missingCheck()
                 .map(
                         "the check \"%s\" found the bug, but it is ignored or no longer exists"

@@ -4,7 +4,6 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.NodeVersions;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ContainerImage;
-import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
@@ -19,10 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// The services that an upgrade will replace, add or remove, and the others. It is known before any node starts.
-///
-/// @param unbuilt those that run from an earlier image, because theirs cannot be built here. Their sources may differ all the same
-public record ReplacedServices(
-        List<String> replaced, List<String> unchanged, List<String> unbuilt) {
+public record ReplacedServices(List<String> replaced, List<String> unchanged) {
     /// Compares two versions whose images have been prepared.
     ///
     /// @param inOneImage whether all nodes run in the image of a [ContainerImage]
@@ -46,12 +42,7 @@ public record ReplacedServices(
         machines.stream()
                 .filter(job -> !services.nodes().contains(job))
                 .forEach(job -> replaced.add(job.name()));
-        return new ReplacedServices(
-                replaced,
-                unchanged,
-                versions.current() instanceof FromImages images
-                        ? images.servicesOfEarlierBuilds()
-                        : List.of());
+        return new ReplacedServices(replaced, unchanged);
     }
 
     private static boolean haveSameImage(ContainerImage old, ContainerImage current) {
@@ -82,10 +73,5 @@ public record ReplacedServices(
                 null,
                 isContainer,
                 true);
-    }
-
-    /// Whether the two versions are certainly the same.
-    public boolean areNone() {
-        return replaced.isEmpty() && unbuilt.isEmpty();
     }
 }
