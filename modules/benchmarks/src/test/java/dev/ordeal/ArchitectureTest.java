@@ -68,8 +68,9 @@ final class ArchitectureTest {
                             "benchmarks",
                             "checker node nemesis descriptions systems results workloads search cli lab"));
 
-    /// Where the classes of a module are: in its folder, or in its jar in a Maven repository.
-    private static final Pattern PLACE = Pattern.compile("/([\\w-]+)/target/|/ordeal-([a-z-]+)/");
+    /// The name of a module in the place of its classes: in the name of its jar, which another module may have copied, or else in its folder.
+    private static final Pattern PLACE =
+            Pattern.compile(".*(?:/ordeal-([a-z-]+)-\\d[^/]*\\.jar!|/([\\w-]+)/target/)");
 
     private static final JavaClasses ALL =
             new ClassFileImporter()
