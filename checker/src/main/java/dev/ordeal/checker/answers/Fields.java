@@ -124,7 +124,7 @@ public record Fields(Map<String, @Nullable Object> all) {
         Object reason = first("reason|message|msg");
         return (has("ok|success") || "rejected".equals(all.get("status")))
                 && (reason instanceof String text
-                        ? Status.isTrouble(text)
+                        ? Status.isTrouble(text) || Status.isGivenUp(text)
                         : reason instanceof Map && Status.error(reason) == Status.UNKNOWN);
     }
 

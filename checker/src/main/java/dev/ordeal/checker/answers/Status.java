@@ -36,6 +36,11 @@ public enum Status implements Meaning {
             Pattern.compile(
                     "abort(ed)?|(rolled|roll)back|rejected|conflict|alreadyexists|duplicatekey|insufficient(funds|balance)|(err)?wronggroup|40001|40p01");
 
+    /// As a status, `aborted` is a rollback. As an error, it may be that of a client that stopped waiting, or of a broken response.
+    private static final Pattern GIVEN_UP =
+            Pattern.compile(
+                    "(the)?(request|response|operation|connection)?(was)?(abort(ed|error)?|cancell?ed)");
+
     /// Parts of the errors with which databases say that they rolled a transaction back.
     private static final Pattern ROLLBACKS =
             Pattern.compile(
@@ -127,7 +132,8 @@ public enum Status implements Meaning {
             case Collection<?> several -> several.isEmpty() ? DONE : UNKNOWN;
             default -> {
                 String word = plain(error.toString());
-                Status known = NO_ERROR.matcher(word).matches() ? DONE : words(error.toString());
+                Status known =
+                        NO_ERROR.matcher(word).matches() ? DONE : wordsOfError(error.toString());
                 boolean sentence = error.toString().strip().contains(" ");
                 boolean usual = sentence || ERROR.matcher(word).find();
                 yield known == UNCLEAR && usual ? UNKNOWN : known;
@@ -142,7 +148,7 @@ public enum Status implements Meaning {
         }
         return error.values().stream()
                 .filter(String.class::isInstance)
-                .map(part -> words(part.toString()))
+                .map(part -> wordsOfError(part.toString()))
                 .filter(said -> said != DONE && said != UNCLEAR)
                 .findFirst()
                 .orElse(UNKNOWN);
@@ -189,6 +195,15 @@ public enum Status implements Meaning {
         return TROUBLE.matcher(text).matches();
     }
 
+    /// Whether an error says that somebody gave the call up, which does not undo it.
+    static boolean isGivenUp(String error) {
+        return GIVEN_UP.matcher(plain(error)).matches();
+    }
+
+    private static Status wordsOfError(String error) {
+        return isGivenUp(error) ? UNKNOWN : words(error);
+    }
+
     private static Status words(String text) {
         if (ROLLBACKS.matcher(text).find() && !text.contains("ambiguous")) {
             return REFUSED;
@@ -224,6 +239,9 @@ public enum Status implements Meaning {
             // range, not implemented, not authenticated.
             case 3, 6, 7, 9, 10, 11, 12, 16 -> REFUSED;
             case 2, 4, 8, 13, 14, 15, 408 -> UNKNOWN;
+            // Proxies log these if a connection was closed without a response: nginx and gRPC
+            // gateways 444 and 499, the load balancer of AWS 460.
+            case 444, 460, 499 -> UNKNOWN;
             default ->
                     switch (Math.clamp(status / 100, 0, 9)) {
                         case 4 -> REFUSED;

@@ -259,6 +259,26 @@ class OperationsTest {
                         "line 1: the error \"grand\" was taken for an unknown outcome; if it means success, write ok");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'status':499",
+                "'http_status':'499 Client Closed Request'",
+                "'status':444",
+                "'error':'aborted'",
+                "'ok':false,'error':'Aborted'",
+                "'ok':false,'message':'aborted'",
+                "'error':{'message':'aborted','code':'ECONNRESET'}",
+                "'status':'cancelled'"
+            })
+    void aCallThatWasGivenUpMayHaveHappened(String fields) throws IOException {
+        String put = "{'client':1,'op':'put','key':'k','value':1,'start':1000,'end':2000,%s}";
+        assertThat(read(put.formatted(fields).replace('\'', '"')).outcome(0))
+                .isEqualTo(Outcome.UNKNOWN);
+        assertThat(read(put.formatted("'status':'aborted'").replace('\'', '"')).outcome(0))
+                .isEqualTo(Outcome.FAILED);
+    }
+
     @Test
     void aCompareAndSetThatAnswersFalseFoundAnotherValue() throws IOException {
         String cas = "{\"client\":1,\"op\":\"cas\",\"value\":[1,2],\"start\":1000,\"end\":2000,%s}";
