@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVException;
 import org.apache.commons.csv.CSVFormat;
@@ -66,8 +67,10 @@ final class Table {
     private static final int MOST_ABOVE = 5;
 
     private static final Set<String> LITERALS = Set.of("true", "false", "null");
-    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,17})(\\.\\d+)?");
-    private static final Pattern COMMA = Pattern.compile("-?\\d+,\\d+");
+
+    /// An exponent needs a sign or a fraction before it, because `12e3` may be a hexadecimal id.
+    private static final Pattern NUMBER =
+            Pattern.compile("-?(0|[1-9]\\d{0,17})(\\.\\d+([eE][+-]?\\d{1,3})?|[eE][+-]\\d{1,3})?");
 
     /// Blanks around a cell count only inside quotes. Empty lines are rows, so that the others keep their numbers.
     private static final CSVFormat CSV =
@@ -106,12 +109,13 @@ final class Table {
         long headerLine = 1 + in.lines().takeWhile(line -> !line.equals(names)).count();
         out.write("\n".repeat((int) headerLine));
         long line = headerLine;
+        DecimalMarks marks = new DecimalMarks(separator);
         try (CSVParser header = CSVParser.parse(names, format);
                 CSVParser rows = format.parse(in)) {
             List<String> columns = header.iterator().next().stream().map(String::strip).toList();
             line++;
             for (CSVRecord row : rows) {
-                Map<String, String> fields = fields(columns, cells(row, separator));
+                Map<String, String> fields = fields(columns, cells(row, line, columns, marks));
                 if (!fields.isEmpty()) {
                     write(fields, out);
                 }
@@ -126,15 +130,14 @@ final class Table {
             }
             throw e;
         }
+        marks.requireUnambiguous();
     }
 
-    /// Where semicolons separate the cells, commas stand in numbers.
-    private static List<String> cells(CSVRecord row, char separator) {
-        return separator == ';'
-                ? row.stream()
-                        .map(cell -> COMMA.matcher(cell).matches() ? cell.replace(',', '.') : cell)
-                        .toList()
-                : row.toList();
+    private static List<String> cells(
+            CSVRecord row, long line, List<String> columns, DecimalMarks marks) {
+        return IntStream.range(0, Math.min(columns.size(), row.size()))
+                .mapToObj(i -> marks.read(line, columns.get(i), row.get(i)))
+                .toList();
     }
 
     /// The fields of a row; empty if it is none of an operation.

@@ -55,9 +55,13 @@ final class Leases {
                 path.matches(".*([_-]s|[a-z]S)")
                         ? Optional.of(TimeUnits.SECONDS)
                         : TimeUnits.inName(name);
+        Optional<BigDecimal> amount =
+                Numbers.parse(value.toString()).map(number -> new BigDecimal(number.toString()));
         Optional<BigDecimal> nanos =
-                value instanceof Number
-                        ? unit.flatMap(known -> TimeUnits.nanos(value + known.label()))
+                amount.isPresent()
+                        ? unit.filter(known -> amount.get().signum() >= 0)
+                                .map(known ->
+                                        amount.get().multiply(BigDecimal.valueOf(known.nanos())))
                         : TimeUnits.nanos(value.toString());
         nanos.filter(length -> length.signum() > 0)
                 .ifPresent(length ->

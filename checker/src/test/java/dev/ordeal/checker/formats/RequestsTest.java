@@ -331,6 +331,21 @@ public final class RequestsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {"5E+02 | violated", "'5E+02' | violated", "2.5E+02 | valid"})
+    void aTimeToLiveMayHaveAnExponent(String ttl, String verdict) throws IOException {
+        String text =
+                """
+                {'client':'a','op':'acquire','ttl_ms':%s,'start_ms':0,'end_ms':1}
+                {'client':'b','op':'acquire','ttl_ms':100,'start_ms':400,'end_ms':401}
+                """
+                        .formatted(ttl);
+        assertThat(check(text, "lease-lock", "").verdict).isEqualTo(verdict);
+    }
+
     @Test
     void aTimeToLiveNeedsAUnit() throws IOException {
         String text =

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tables as load generators and spreadsheets write them.
 final class TableTest {
@@ -67,6 +69,37 @@ final class TableTest {
                                 1;put;a;x;0,1;0,25
                                 """))
                 .containsExactly("1 put a x OK 150");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"900;1.500", "900;1,500", "0,5;1.500", "1.250;1.500", "900\t1.500"})
+    void aMarkThatMaySeparateThousandsIsNotGuessed(String times) {
+        String separator = times.contains(";") ? ";" : "\t";
+        String table =
+                ("client;op;key;value;start_ms;end_ms\n1;put;a;0.5;" + times + "\n")
+                        .replace(";", separator);
+
+        assertThatThrownBy(() -> read(table))
+                .hasMessageContainingAll(
+                        "line 2", "may separate thousands or decimals", "save the file without");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"0.500;3.500", "0,5;3,500", "1.0000;4.0000", "1,5E+00;4,5", "5E+02;503"})
+    void otherCellsShowWhichMarkIsTheDecimalOne(String times) throws IOException {
+        assertThat(read("client;op;key;value;start_ms;end_ms\n1;put;a;x;" + times + "\n"))
+                .containsExactly("1 put a x OK 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5E+02, 500", "2.5e2, 250", "12e3, 12e3"})
+    void aNumberMayHaveAnExponent(String cell, String value) throws IOException {
+        assertThat(read("client,op,key,value,start_ms,end_ms\n1,put,k," + cell + ",1,5\n"))
+                .containsExactly("1 put k " + value + " OK 4");
     }
 
     @Test
