@@ -62,6 +62,7 @@ nav:
       - docs/reference/install.md
       - docs/reference/how-it-works.md
       - docs/reference/valid.md
+      - docs/reference/excuses.md
       - examples/README.md
   - Your Raft:
       - docs/your-raft.md

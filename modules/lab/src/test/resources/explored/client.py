@@ -4,7 +4,9 @@ import json, os, socket, sys, threading
 
 def ask(request):
     answer = {"type": "ok"}
-    if request["f"] in ("read", "write"):
+    if len(json.dumps(request)) > 4096:
+        answer = {"type": "fail", "error": "the store reads only 4096 bytes"}
+    elif request["f"] in ("read", "write"):
         host, port = request["node"].split(":")
         try:
             with socket.socket() as connection:

@@ -251,7 +251,7 @@ final class ApplicationChecksTest {
         log.nemesis(NemesisEvent.NodeFailed.unchecked(1, "n1", "its log was truncated"));
         assertThat(verdict(NodeFailures.NAME))
                 .isEqualTo(new Verdict.Undecided("n1: its log was truncated"));
-        log.nemesis(NemesisEvent.NodeFailed.asserting(2, "n1", "one leader", "", ""));
+        log.nemesis(NemesisEvent.NodeFailed.asserting(2, "n1", "one leader", ""));
         assertThat(verdict(NodeFailures.NAME)).isInstanceOf(Verdict.Violated.class);
     }
 

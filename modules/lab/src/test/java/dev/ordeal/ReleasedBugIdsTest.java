@@ -141,7 +141,7 @@ final class ReleasedBugIdsTest {
         String reason = new LastWords(log, isFailure).reason(log.size());
         FailureSite site = new CrashSites(log, isFailure).ofEnd(exit, reason, log.size());
         HistoryBuilder history = new HistoryBuilder();
-        history.nemesis(new NodeFailed(1, "n1", exit, reason, log, "", site));
+        history.nemesis(new NodeFailed(1, "n1", exit, reason, log, site));
         RunRecord run = new RunRecord(history.build(), List.of(), List.of(), Expectations.none());
         return new Judgement(List.of(new Judge().check("nodes", run, Bounds.defaults())));
     }

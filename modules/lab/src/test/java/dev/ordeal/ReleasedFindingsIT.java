@@ -40,7 +40,7 @@ final class ReleasedFindingsIT extends StoredProjectTests {
                         ordeal(
                                 "fatal",
                                 "run operations --system ordeal.yaml --cluster virtual --faults none --time 2s --rate 20 --seed 1"))
-                .contains("Note: api logged FATAL and kept running")
+                .contains("Note: excused (it kept running): api wrote to its log")
                 .endsWith("exit code 0");
     }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.NemesisEvent.ClusterFailed;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
@@ -40,6 +41,9 @@ public final class NemesisCodec {
     private static final String VARIANT = "variant";
     private static final String TRIGGER = "trigger";
     private static final String SITE = "site";
+
+    /// Stands in the place of an excuse for output that could not be checked.
+    private static final String UNCHECKED = "not checked";
 
     private NemesisCodec() {}
 
@@ -99,7 +103,15 @@ public final class NemesisCodec {
                 String excuse = fields.text("excuse");
                 yield node.isEmpty() || (exit + reason).isEmpty()
                         ? null
-                        : new NodeFailed(time, node, exit, reason, log, excuse, fields.site());
+                        : new NodeFailed(
+                                time,
+                                node,
+                                exit,
+                                reason,
+                                log,
+                                Excuse.parse(excuse).orElse(null),
+                                excuse.equals(UNCHECKED),
+                                fields.site());
             }
             default -> fault(time, f, fields, nodes);
         };
@@ -195,8 +207,9 @@ public final class NemesisCodec {
 
     private static Map<String, @Nullable Object> failure(NodeFailed failed) {
         Map<String, @Nullable Object> value = map(NODE, failed.node(), "exit", failed.exit());
-        value.putAll(
-                map("reason", failed.reason(), "log", failed.log(), "excuse", failed.excuse()));
+        String words = failed.excuse() == null ? "" : failed.excuse().words();
+        String excuse = failed.isUnchecked() ? UNCHECKED : words;
+        value.putAll(map("reason", failed.reason(), "log", failed.log(), "excuse", excuse));
         if (failed.site() instanceof FailureSite(var service, var error, var frame, var message)) {
             value.put(
                     SITE,

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.failure.FailureSite;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -161,57 +162,50 @@ public sealed interface NemesisEvent {
     /// @param exit how its process ended, such as `exit code 2`; empty if it still runs
     /// @param reason the line of its log that says why; empty if there is none
     /// @param log lines of its log around that line
-    /// @param excuse why this is no finding; empty: it is one
-    /// @param site what failed, and where; null for a broken assertion, and if it was not recorded
+    /// @param excuse why this is no finding; null: it is one
+    /// @param isUnchecked whether this is no failure, but output that [could not be checked][#unchecked]
+    /// @param site what failed, and where; null for a broken assertion, and in histories of earlier releases
     record NodeFailed(
             long timeNanos,
             String node,
             String exit,
             String reason,
             List<String> log,
-            String excuse,
+            @Nullable Excuse excuse,
+            boolean isUnchecked,
             @Nullable FailureSite site)
             implements NemesisEvent {
         private static final String ASSERTION = "broken assertion: ";
         private static final String NOT_DEPLOYED = "the deployment failed: ";
-        private static final String UNCHECKED = "not checked";
-
-        /// The excuse for an exit that a container's restart policy is there for.
-        public static final String RESTARTED = "its restart policy starts it again";
-
-        /// The excuse for the successful exit of a one-shot service.
-        public static final String COMPLETED = "it is a one-shot service";
-
-        /// The excuse for a line of an application that only has the level FATAL.
-        public static final String LOG_LEVEL = "it kept running";
 
         public NodeFailed {
             log = List.copyOf(log);
         }
 
-        /// A failure without a site.
+        /// A failure without an excuse.
         public NodeFailed(
                 long timeNanos,
                 String node,
                 String exit,
                 String reason,
                 List<String> log,
-                String excuse) {
-            this(timeNanos, node, exit, reason, log, excuse, null);
+                @Nullable FailureSite site) {
+            this(timeNanos, node, exit, reason, log, null, /* isUnchecked= */ false, site);
         }
 
         /// An assertion in the program of a node does not hold.
         ///
         /// @param details what the program said about it; empty if nothing
         public static NodeFailed asserting(
-                long timeNanos, String node, String assertion, String details, String excuse) {
+                long timeNanos, String node, String assertion, String details) {
             List<String> log = details.isEmpty() ? List.of() : List.of(details);
-            return new NodeFailed(timeNanos, node, "", ASSERTION + assertion, log, excuse);
+            return new NodeFailed(timeNanos, node, "", ASSERTION + assertion, log, null);
         }
 
         /// Some output of a node was lost or could not be checked. That is no finding, but it may hide one.
         public static NodeFailed unchecked(long timeNanos, String node, String why) {
-            return new NodeFailed(timeNanos, node, "", why, List.of(), UNCHECKED);
+            return new NodeFailed(
+                    timeNanos, node, "", why, List.of(), null, /* isUnchecked= */ true, null);
         }
 
         /// In an upgrade, a node does not start on the existing data, or a job fails.
@@ -223,7 +217,6 @@ public sealed interface NemesisEvent {
                     "",
                     NOT_DEPLOYED + why,
                     List.of(),
-                    "",
                     new FailureSite(service, "failed deployment", "", ""));
         }
 
@@ -231,17 +224,26 @@ public sealed interface NemesisEvent {
             return reason.startsWith(NOT_DEPLOYED);
         }
 
-        public boolean isUnchecked() {
-            return excuse.equals(UNCHECKED);
+        /// Whether it is a violation.
+        public boolean isFinding() {
+            return excuse == null && !isUnchecked;
+        }
+
+        public NodeFailed excusedBy(Excuse granted) {
+            return new NodeFailed(timeNanos, node, exit, reason, log, granted, isUnchecked, site);
+        }
+
+        public NodeFailed withReason(String other) {
+            return new NodeFailed(timeNanos, node, exit, other, log, excuse, isUnchecked, site);
         }
 
         public NodeFailed at(long nanos) {
-            return new NodeFailed(nanos, node, exit, reason, log, excuse, site);
+            return new NodeFailed(nanos, node, exit, reason, log, excuse, isUnchecked, site);
         }
 
         /// Whether this is a normal exit of a container.
         public boolean isRoutine() {
-            return excuse.equals(RESTARTED) || excuse.equals(COMPLETED);
+            return excuse == Excuse.RESTART_POLICY || excuse == Excuse.ONE_SHOT;
         }
 
         public boolean hasEnded() {
@@ -253,7 +255,7 @@ public sealed interface NemesisEvent {
             if (isOfDeployment()) {
                 return reason;
             }
-            if (isUnchecked() || (reason.startsWith(ASSERTION) && !hasEnded())) {
+            if (isUnchecked || (reason.startsWith(ASSERTION) && !hasEnded())) {
                 return node + ": " + reason + (log.isEmpty() ? "" : " " + log.getFirst());
             }
             if (!hasEnded()) {

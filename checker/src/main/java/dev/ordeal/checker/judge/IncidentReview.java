@@ -5,6 +5,7 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.events.Overload;
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Incident;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
@@ -53,9 +54,9 @@ public final class IncidentReview {
                 evidence.stream().filter(piece -> findCause(finding, piece).isEmpty()).toList();
         Optional<Incident> cause = findCause(finding, evidence.getFirst());
         if (unexplained.isEmpty()) {
-            String why =
-                    "%s, which may explain this: %s"
-                            .formatted(cause.orElseThrow().sentence(), sentence);
+            Incident incident = cause.orElseThrow();
+            Excuse excuse = incident.kind().mayCrashNodes() ? Excuse.INCIDENT : Excuse.SUSPENSION;
+            String why = "%s, %s: %s".formatted(incident.sentence(), excuse.words(), sentence);
             return new Finding(
                     finding.check(),
                     new Verdict.Undecided(why, evidence),

@@ -6,20 +6,23 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.commit.NodeFact;
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.checker.history.Printable;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/// Checks that no node ended by itself or wrote a failure, such as a panic, to its log. What the faults of the run had caused is
-/// excused in the record. Output that could not be checked makes the finding undecided.
+/// Checks that no node ended by itself or wrote a failure, such as a panic, to its log. The record says which
+/// failures have an [Excuse]. Output that could not be checked makes the finding undecided.
 public final class NodeFailures {
     public static final String NAME = "nodes";
 
@@ -41,7 +44,7 @@ public final class NodeFailures {
                 unchecked.add(Printable.line(failed.sentence()));
                 continue;
             }
-            if (!failed.excuse().isEmpty()) {
+            if (failed.excuse() != null) {
                 excused++;
                 continue;
             }
@@ -60,8 +63,8 @@ public final class NodeFailures {
                             .at(failed.site())
                             .seenAt(failed.timeNanos()));
         }
-        String were = excused == 1 ? "was" : "were";
-        String others = ", except for %s that %s to be expected".formatted(excused, were);
+        String are = excused == 1 ? "is" : "are";
+        String others = ", except for %s that %s excused".formatted(excused, are);
         String none = "no node ended by itself or wrote a failure to its log";
         Map<String, Object> figures = Map.of("failures", failures.size(), "excused", excused);
         List<Rule> broken = Rule.of(Rule.Kind.ALGORITHM, rules);
@@ -77,6 +80,31 @@ public final class NodeFailures {
                 figures);
     }
 
+    /// Quotes the failures that were excused: the first of each kind, and the number of the others.
+    ///
+    /// @return the quotes by their kind, which is the same in other runs
+    public static Map<String, String> quoteExcused(History history) {
+        Map<String, List<NodeFailed>> byKind = new LinkedHashMap<>();
+        for (NodeFailed failed : history.nemesis(NodeFailed.class).toList()) {
+            if (failed.excuse() != null) {
+                String kind = kind(failed.excuse() + " " + failed.exit(), failed.reason());
+                byKind.computeIfAbsent(kind, first -> new ArrayList<>()).add(failed);
+            }
+        }
+        Map<String, String> quotes = new LinkedHashMap<>();
+        byKind.forEach(
+                (kind, alike) -> quotes.put(kind, quote(alike.getFirst(), alike.size() - 1)));
+        return quotes;
+    }
+
+    private static String quote(NodeFailed first, int others) {
+        return "excused (%s): %s%s"
+                .formatted(
+                        Objects.requireNonNull(first.excuse()).words(),
+                        Invariants.timed(Printable.line(first.sentence()), first.timeNanos()),
+                        others == 0 ? "" : ", and %s more like it".formatted(others));
+    }
+
     private static String ruleOf(NodeFailed failed) {
         if (failed.isOfDeployment()) {
             return "a deployment failed";
@@ -88,9 +116,9 @@ public final class NodeFailures {
         Map<String, Integer> restarts = new TreeMap<>();
         Set<String> completed = new TreeSet<>();
         for (NodeFailed failed : history.nemesis(NodeFailed.class).toList()) {
-            if (failed.excuse().equals(NodeFailed.RESTARTED)) {
+            if (failed.excuse() == Excuse.RESTART_POLICY) {
                 restarts.merge(failed.node(), 1, Integer::sum);
-            } else if (failed.excuse().equals(NodeFailed.COMPLETED)) {
+            } else if (failed.excuse() == Excuse.ONE_SHOT) {
                 completed.add(failed.node());
             }
         }

@@ -2,6 +2,7 @@ package dev.ordeal.checker.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import java.io.IOException;
@@ -43,12 +44,13 @@ class NemesisCodecTest {
                             12, 60_000_000_000L, 12_500_000_000L, 1_200, 35, "interrupted"),
                     new NemesisEvent.ClusterFailed(12, "n1 ended while starting"),
                     new NemesisEvent.NodeFailed(
-                            12,
-                            "n1",
-                            "exit code 2",
-                            "panic: no",
-                            List.of("panic: no", "main.main()"),
-                            "allowed"),
+                                    12,
+                                    "n1",
+                                    "exit code 2",
+                                    "panic: no",
+                                    List.of("panic: no", "main.main()"),
+                                    null)
+                            .excusedBy(Excuse.ALLOWED),
                     new NemesisEvent.Foreign(12, "start-partition", Map.of("value", "majority")));
 
     @TempDir Path folder;

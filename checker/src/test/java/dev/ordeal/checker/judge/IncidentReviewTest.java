@@ -116,8 +116,8 @@ final class IncidentReviewTest {
     @Test
     void aCrashBeforeTheIncidentStandsAndOneAfterItDoesNot() {
         write(1, 1);
-        log.nemesis(new NodeFailed(2 * SECOND, "n1", "exit code 2", "panic", List.of(), ""));
-        log.nemesis(new NodeFailed(4 * SECOND, "n2", "exit code 1", "no space", List.of(), ""));
+        log.nemesis(new NodeFailed(2 * SECOND, "n1", "exit code 2", "panic", List.of(), null));
+        log.nemesis(new NodeFailed(4 * SECOND, "n2", "exit code 1", "no space", List.of(), null));
         incident(Kind.DISK_FULL, 3, 5);
 
         assertThat(judge(NodeFailures.NAME).verdict())

@@ -9,6 +9,7 @@ import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.HistoryBuilder;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.checker.history.Result;
@@ -17,9 +18,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NodeFailuresTest {
-    private static NodeFailed failure(long second, String exit, String reason, String excuse) {
+    private static NodeFailed failure(long second, String exit, String reason) {
         return new NodeFailed(
-                second * 1_000_000_000L, "n1", exit, reason, List.of("working", reason), excuse);
+                second * 1_000_000_000L, "n1", exit, reason, List.of("working", reason), null);
     }
 
     private static Finding nodes(NodeFailed... failures) {
@@ -41,7 +42,7 @@ class NodeFailuresTest {
 
     @Test
     void aNodeThatEndedByItselfIsAViolationWithItsLog() {
-        Finding finding = nodes(failure(5, "exit code 2", "panic: index 7 of 3", ""));
+        Finding finding = nodes(failure(5, "exit code 2", "panic: index 7 of 3"));
         assertThat(finding.verdict())
                 .isInstanceOfSatisfying(
                         Verdict.Violated.class,
@@ -62,24 +63,41 @@ class NodeFailuresTest {
 
     @Test
     void aFailureInALogIsAViolationToo() {
-        assertThat(nodes(failure(5, "", "FATAL: no space", "")).verdict().sentence())
+        assertThat(nodes(failure(5, "", "FATAL: no space")).verdict().sentence())
                 .isEqualTo("n1 wrote to its log: FATAL: no space (at 5.000 s)");
     }
 
     @Test
-    void whatFaultsCausedIsNoViolationButCounted() {
-        Verdict verdict = nodes(failure(5, "exit code 2", "no space", "its disk failed")).verdict();
+    void eachKindOfExcusedFailureIsQuoted() {
+        HistoryBuilder builder = new HistoryBuilder();
+        builder.nemesis(failure(5, "exit code 2", "no space for 7").excusedBy(Excuse.DISK_FAILED));
+        builder.nemesis(failure(6, "exit code 2", "no space for 8").excusedBy(Excuse.DISK_FAILED));
+        builder.nemesis(failure(7, "", "FATAL bye").excusedBy(Excuse.STOPPING));
+        builder.nemesis(failure(8, "", "panic: x"));
+
+        assertThat(NodeFailures.quoteExcused(builder.build()).values())
+                .containsExactly(
+                        "excused (its disk failed): n1 ended by itself: exit code 2, no space for 7 (at 5.000 s), and 1 more like it",
+                        "excused (it was being stopped): n1 wrote to its log: FATAL bye (at 7.000 s)");
+    }
+
+    /// The excuse was granted when the record was made, so a record of an earlier release keeps its verdict.
+    @Test
+    void whatTheRecordExcusesIsNoViolationButCounted() {
+        Verdict verdict =
+                nodes(failure(5, "exit code 139 (SIGSEGV)", "").excusedBy(Excuse.DISK_FAILED))
+                        .verdict();
         assertThat(verdict).isInstanceOf(Verdict.Valid.class);
         assertThat(verdict.sentence())
                 .isEqualTo(
                         "no node ended by itself or wrote a failure to its log, except for 1 that"
-                                + " was to be expected");
+                                + " is excused");
     }
 
     @Test
     void theNodeThatEndedComesBeforeWhatFollowedFromIt() {
         HistoryBuilder builder = new HistoryBuilder();
-        builder.nemesis(failure(5, "exit code 2", "panic: x", ""));
+        builder.nemesis(failure(5, "exit code 2", "panic: x"));
         RunRecord record =
                 new RunRecord(
                         builder.build(),

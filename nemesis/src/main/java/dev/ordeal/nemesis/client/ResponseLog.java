@@ -16,6 +16,7 @@ public final class ResponseLog {
     private String missingCursor = "";
     private @Nullable ErrorKind errorKind;
     private boolean isUnreadable;
+    private boolean hasUnframedValue;
 
     /// Notes a request, on which the outcome now rests. Returns its number.
     ///
@@ -55,6 +56,15 @@ public final class ResponseLog {
 
     public synchronized boolean isUnreadable() {
         return isUnreadable;
+    }
+
+    /// Notes that a value was read from a body that ended with its connection, and that would look whole if it were cut off.
+    public synchronized void noteUnframedValue() {
+        hasUnframedValue = true;
+    }
+
+    public synchronized boolean hasUnframedValue() {
+        return hasUnframedValue;
     }
 
     /// The responses so far. Only an operation that has failed or is unknown has a kind of error.

@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.system;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -24,7 +25,8 @@ public record LogRules(List<String> failures, List<String> allowed, List<String>
     /// their databases, so there it is a failure only if the process ends.
     public static final String LOG_LEVEL = "/\\bFATAL\\b(?!:  )/";
 
-    /// What runtimes and libraries write when a program fails: Go, Rust, Java, C, PostgreSQL.
+    /// What runtimes and libraries write when a program fails: Go, Rust, Java, C, PostgreSQL. Unless the process ends, these count
+    /// only as the level of a line, or at the beginning of its message.
     public static final LogRules USUAL =
             new LogRules(
                     List.of(
@@ -55,6 +57,15 @@ public record LogRules(List<String> failures, List<String> allowed, List<String>
 
     public LogRules and(List<String> moreFailures, List<String> moreAllowed) {
         return new LogRules(joined(failures, moreFailures), joined(allowed, moreAllowed), expected);
+    }
+
+    /// The failures without the [usual][#USUAL] ones. A usual one that was added again stays, and so counts anywhere in a line.
+    public List<String> ownFailures() {
+        List<String> own = new ArrayList<>(failures);
+        if (own.containsAll(USUAL.failures)) {
+            USUAL.failures.forEach(own::remove);
+        }
+        return own;
     }
 
     public LogRules expecting(List<String> more) {

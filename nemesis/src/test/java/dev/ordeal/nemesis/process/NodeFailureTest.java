@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
@@ -13,6 +14,7 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
+import dev.ordeal.nemesis.cluster.NodeVersions;
 import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.fault.Injection;
@@ -31,6 +33,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -86,7 +89,7 @@ class NodeFailureTest {
                                     "goroutine 1 [running]:",
                                     "main.main()",
                                     "    /main.go:7");
-                    assertThat(failure.excuse()).isEmpty();
+                    assertThat(failure.isFinding()).isTrue();
                 });
     }
 
@@ -98,7 +101,7 @@ class NodeFailureTest {
         }
         assertThat(failures.getFirst().reason())
                 .isEqualTo("ERROR no snapshot; at last: panic: index 7");
-        assertThat(failures.getFirst().excuse()).isEmpty();
+        assertThat(failures.getFirst().isFinding()).isTrue();
     }
 
     @Test
@@ -113,11 +116,63 @@ class NodeFailureTest {
                     Exception in thread "scratch" it may
                     """);
             tell(N2, "say", "12:00 FATAL no quorum\n");
-            await(cluster, () -> failures.size() == 1);
+            await(cluster, () -> failures.size() == 2);
         }
         assertThat(failures)
-                .extracting(NodeFailed::sentence)
-                .containsExactly("n2 wrote to its log: 12:00 FATAL no quorum");
+                .extracting(failure -> failure.excuse() + ": " + failure.sentence())
+                .containsExactlyInAnyOrder(
+                        "ALLOWED: n1 wrote to its log: Exception in thread \"scratch\" it may",
+                        "null: n2 wrote to its log: 12:00 FATAL no quorum");
+    }
+
+    @Test
+    void aMentionOfAFailureHidesNoEnd() throws IOException {
+        try (LiveCluster cluster = started(List.of())) {
+            tell(N1, "say", "INFO the levels are WARN and FATAL\n");
+            tell(N2, "end", "INFO the levels are WARN and FATAL\n");
+            await(cluster, () -> failures.size() == 2);
+        }
+        assertThat(failures)
+                .extracting(failure -> failure.node() + " " + failure.excuse())
+                .containsExactlyInAnyOrder("n1 KEPT_RUNNING", "n2 null");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill -SEGV $$", "echo 'AssertionError: a gap'; exit 1"})
+    void anAllowedLineHidesNoCrashAfterIt(String crash) throws IOException {
+        String script = "touch up; while [ ! -f say ]; do sleep 0.02; done; cat say; " + crash;
+        try (LiveCluster cluster = cluster(script, List.of("no snapshot"))) {
+            loop.runUntil(cluster.start());
+            tell(N1, "say", "FATAL no snapshot\n");
+            await(cluster, () -> failures.size() == 2);
+        }
+        assertThat(failures).extracting(NodeFailed::excuse).containsExactly(Excuse.ALLOWED, null);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill -SEGV $$", "echo AssertionError; exit 1"})
+    void aStopHidesNoCrash(String handler) {
+        try (LiveCluster cluster = startedWithHandler(handler, 600)) {
+            strike(cluster, STOP);
+            await(cluster, () -> !failures.isEmpty());
+        }
+        assertThat(failures)
+                .singleElement()
+                .matches(NodeFailed::hasEnded)
+                .matches(NodeFailed::isFinding);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', Received unregistered task, true",
+        "exit code 1, Received unregistered task, false",
+        "'', panic: lost a page, false"
+    })
+    void theOldVersionHidesOnlyAnUnfitJob(String exit, String line, boolean isExcused) {
+        NodeVersions versions = new NodeVersions(new Scripts("old"), new Scripts("new"), 1, null);
+
+        assertThat(versions.isNewJobAtOldNode(new NodeFailed(0, "n1", exit, line, List.of(), null)))
+                .isEqualTo(isExcused);
     }
 
     @Test
@@ -173,8 +228,9 @@ class NodeFailureTest {
 
     /// `timeout` signals its whole group, and a program is in it until its shell has made a session.
     @ParameterizedTest
-    @CsvSource({"true, ''", "false, a signal ended it before its program began"})
-    void aSignalIsAFindingOnceTheProgramHasBegun(boolean begun, String excuse) throws IOException {
+    @CsvSource({"true,", "false, NOT_BEGUN"})
+    void aSignalIsAFindingOnceTheProgramHasBegun(boolean begun, @Nullable Excuse excuse)
+            throws IOException {
         String script =
                 "touch up; while [ ! -f say ]; do sleep 0.02; done; %s kill -TERM $$; sleep 9"
                         .formatted(begun ? "echo begun;" : "");
@@ -224,7 +280,7 @@ class NodeFailureTest {
             loop.runUntil(cluster.lookAtNodes());
         }
         assertThat(failures)
-                .filteredOn(failure -> failure.excuse().isEmpty())
+                .filteredOn(NodeFailed::isFinding)
                 .extracting(NodeFailed::sentence)
                 .containsExactlyInAnyOrder(
                         "n1: broken assertion: always \"one leader\" (raft.go:12, step)"
@@ -266,7 +322,7 @@ class NodeFailureTest {
         lines.append(assertion("always", "sum", true, true, false).replace(":7", ":NaN").strip());
         try (LiveCluster cluster = started(List.of("known"))) {
             tell(N1, "assert", "{\"antithesis_assert\": oops}\n" + lines);
-            await(cluster, () -> failures.stream().anyMatch(it -> it.excuse().isEmpty()));
+            await(cluster, () -> failures.stream().anyMatch(NodeFailed::isFinding));
         }
         assertThat(failures.getFirst().isUnchecked()).isTrue();
         assertThat(failures.getLast().sentence()).contains("always \"sum\"", "NaN");
@@ -309,7 +365,7 @@ class NodeFailureTest {
             tell(N1, "end", "good-bye\n");
             await(cluster, () -> !failures.isEmpty());
         }
-        assertThat(failures).extracting(NodeFailed::excuse).containsExactly("allowed");
+        assertThat(failures).extracting(NodeFailed::excuse).containsExactly(Excuse.ALLOWED);
     }
 
     @Test
@@ -419,7 +475,7 @@ class NodeFailureTest {
             assertThat(cluster.host().life(N1)).isEqualTo(Life.RUNNING);
             loop.runUntil(cluster.lookAtNodes());
         }
-        assertThat(failures).noneMatch(failure -> failure.excuse().isEmpty());
+        assertThat(failures).noneMatch(NodeFailed::isFinding);
     }
 
     @Test
@@ -438,7 +494,7 @@ class NodeFailureTest {
             tell(N1, "end", "panic: later\n");
             await(cluster, () -> !failures.isEmpty());
         }
-        assertThat(failures.getFirst().excuse()).isEmpty();
+        assertThat(failures.getFirst().isFinding()).isTrue();
     }
 
     private LiveCluster startedWithHandler(String handler, int graceSeconds) {

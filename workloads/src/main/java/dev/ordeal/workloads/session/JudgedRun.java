@@ -17,8 +17,8 @@ import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
-import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.LogInvariant;
@@ -42,7 +42,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -189,7 +188,9 @@ public record JudgedRun(
         List<String> remarks = new ArrayList<>();
         OldData.noteIn(history).map(Printable::line).ifPresent(remarks::add);
         LateWork.noteIn(history).ifPresent(remarks::add);
-        findLogLevelNote(history).ifPresent(remarks::add);
+        NodeFailures.quoteExcused(history).values().stream()
+                .map(Secrets.KNOWN::masked)
+                .forEach(remarks::add);
         if (!facts.ofSearch()) {
             directory
                     .expected()
@@ -272,17 +273,6 @@ public record JudgedRun(
                 reader.state(),
                 UserChecks.of(directory),
                 reader.logged());
-    }
-
-    private static Optional<String> findLogLevelNote(History history) {
-        return history.nemesis(NodeFailed.class)
-                .filter(failed -> failed.excuse().equals(NodeFailed.LOG_LEVEL))
-                .findFirst()
-                .map(failed ->
-                        "%s logged FATAL and kept running, which is no crash: %s"
-                                .formatted(
-                                        failed.node(),
-                                        Secrets.KNOWN.masked(Printable.line(failed.reason()))));
     }
 
     /// Judges a history from any source with one check.

@@ -3,6 +3,7 @@ package dev.ordeal.applicationchecks.serial;
 import dev.ordeal.applicationchecks.serial.KeyHistory.Actor;
 import dev.ordeal.applicationchecks.serial.KeyHistory.Answer;
 import dev.ordeal.applicationchecks.serial.KeyHistory.Sent;
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.failure.FailureSite;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -85,8 +86,8 @@ final class PairJudge {
         excused.addAll(varying);
         varying.forEach(field ->
                 notes.add(
-                        "%s: %s was not compared, because a delay alone changes it"
-                                .formatted(pair.name(), field)));
+                        "%s: %s was not compared, because %s"
+                                .formatted(pair.name(), field, Excuse.VARYING_FIELD.words())));
         references.doubt().or(this::whyUnseen).ifPresent(doubts::add);
         episodes.forEach(this::judge);
         return new PairResult(

@@ -1,5 +1,6 @@
 package dev.ordeal.descriptions.operations;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.descriptions.http.HttpSession;
@@ -56,6 +57,23 @@ record Reply(
         boolean isRegular =
                 outcome instanceof Completion.Ok || outcome instanceof Completion.Refused;
         log.failedWith(isRegular ? ErrorKind.OTHER : errorKind);
+        if (hasUnframedValue()) {
+            log.noteUnframedValue();
+        }
+    }
+
+    /// A JSON object, list or string shows where it ends, but a number or a plain text does not.
+    private boolean hasUnframedValue() {
+        if (response == null
+                || !response.isCloseDelimited()
+                || !(outcome instanceof Completion.Ok(Result.Value(Object value), long version))
+                || value == null) {
+            return false;
+        }
+        JsonNode body = HttpCall.parsed(response.body());
+        boolean isString =
+                body.isTextual() && !body.textValue().equals(response.body().stripTrailing());
+        return !body.isContainerNode() && !isString;
     }
 
     /// The kind of error if a flow stops here. Among several requests, one without a response shows that the application did not serve it.

@@ -8,6 +8,7 @@ import dev.ordeal.descriptions.operations.Statuses.Meaning;
 import dev.ordeal.descriptions.operations.Statuses.Rule;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.client.ResponseLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -67,6 +68,30 @@ final class HttpCallTest {
                 DescribedClient client = client(server)) {
             assertThat(client.invoke(READ, WAIT).getClass().getSimpleName()).isEqualTo(outcome);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            textBlock =
+                    """
+                    '',                12,    true
+                    '',                ab,    true
+                    '',                '"a',  false
+                    '',                '"a"', false
+                    '',                [1],   false
+                    Content-Length: 2, 12,    false
+                    """)
+    void onlyANumberOrATextWithoutALengthDoesNotShowItsEnd(
+            String header, String body, boolean isUnframed) throws IOException {
+        String response =
+                "HTTP/1.0 201 \r\n%s\r\n%s"
+                        .formatted(header.isEmpty() ? "" : header + "\r\n", body);
+        ResponseLog log = new ResponseLog();
+        try (ScriptedServer server = ScriptedServer.closingAfter(response);
+                DescribedClient client = client(server)) {
+            client.invoke(READ, WAIT, log);
+        }
+        assertThat(log.hasUnframedValue()).isEqualTo(isUnframed);
     }
 
     @Test

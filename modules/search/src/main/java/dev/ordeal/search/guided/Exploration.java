@@ -1,8 +1,10 @@
 package dev.ordeal.search.guided;
 
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.RecordException;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.search.Search;
 import dev.ordeal.search.application.Measurements;
 import dev.ordeal.search.experiment.Account;
@@ -82,6 +84,9 @@ public final class Exploration {
 
     /// A violated try cancels earlier ones only once. It runs again after them, and could otherwise keep them from ever finishing.
     private final Set<Long> triesThatCancelled = ConcurrentHashMap.newKeySet();
+
+    /// The kinds of excused failures that the user has been told of.
+    private final Set<String> quotedExcuses = new HashSet<>();
 
     private final Cancellation interrupt = new Cancellation();
     private final BudgetEstimate estimate = new BudgetEstimate();
@@ -234,7 +239,7 @@ public final class Exploration {
                 new Search.Listener<TryResult>() {
                     @Override
                     public void preview(long index, TryResult result) {
-                        if (plans.planner.sizes.findTrial(Math.toIntExact(index)).isEmpty()
+                        if (!plans.rulesOutDataSize(Math.toIntExact(index), result)
                                 && result.bugs().stream().anyMatch(triage.seenBugs::needsTriage)
                                 && triesThatCancelled.add(index)) {
                             ofTries.cancelAfter(WAIT_FOR_OTHER_TRIES);
@@ -271,7 +276,7 @@ public final class Exploration {
         return waiting;
     }
 
-    /// Takes the result of the next try. If that is the [trial of a size][StateSizes] and went wrong, it is no violation.
+    /// Takes the result of the next try. If that is the [trial of a size][StateSizes] that was refused, it is no violation.
     private TryResult excuseIfTrial(TryResult result) {
         if (!plans.rulesOutDataSize(nextIndex, result)) {
             return result;
@@ -280,8 +285,8 @@ public final class Exploration {
         journal.keepPlan(nextIndex, plans.plan(nextIndex));
         if (plans.isFirstRefusalLike(trial)) {
             listener.note(
-                    "no try will have %s, because try %s failed with them: %s"
-                            .formatted(trial.words(), nextIndex, result.observation().sentence()));
+                    "no try will have %s, because they were refused in try %s: %s"
+                            .formatted(trial.words(), nextIndex, result.refusal()));
         }
         return result.rulingOutItsDataSize();
     }
@@ -387,11 +392,20 @@ public final class Exploration {
                 listener.note("warning in try %s: %s".formatted(index, warning.getValue()));
             }
         }
+        result.excused()
+                .forEach((kind, quote) -> {
+                    if (quotedExcuses.add(kind)) {
+                        listener.note("try %s, %s".formatted(index, Secrets.KNOWN.masked(quote)));
+                    }
+                });
         noteEpisodes(index, seen);
         if (plans.rulesOutNodeCount(index, result)) {
             listener.note(
-                    "no try will have --nodes %s: %s"
-                            .formatted(plans.plan(index).spec().nodes(), seen.sentence()));
+                    "no try will have --nodes %s, because %s: %s"
+                            .formatted(
+                                    plans.plan(index).spec().nodes(),
+                                    Excuse.NODE_COUNT_REFUSED.words(),
+                                    seen.sentence()));
             seen = seen.excused(HarmlessCause.UNSUPPORTED_SIZE);
         }
         boolean isLearned = index == plans.tries() && result.cut() != Outcome.Cause.CANCELLED;

@@ -15,7 +15,6 @@ import dev.ordeal.search.experiment.Account;
 import dev.ordeal.search.experiment.Sighting;
 import dev.ordeal.search.serial.SerialSearch;
 import dev.ordeal.search.serial.SerialSummary;
-import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunRules;
@@ -123,16 +122,14 @@ final class GuidedPlans implements PlanSource {
                 .isPresent();
     }
 
-    /// Whether a try [tested a new size of data][StateSizes] and failed. That only rules the size out, and is no violation.
+    /// Whether a try [tested a new size of data][StateSizes] and the system or its client [refused it][SizeRefusal]. That only rules the size out, and is no violation.
     boolean rulesOutDataSize(int index, TryResult result) {
-        return planner.sizes.findTrial(index).isPresent()
-                && result.observation().result() != ExitCode.VALID
-                && result.cut() != Outcome.Cause.CANCELLED;
+        return planner.sizes.findTrial(index).isPresent() && result.refusal() != null;
     }
 
     /// Whether a try tested a number of nodes that the user has not asked for, and the system did not start.
     boolean rulesOutNodeCount(int index, TryResult result) {
-        return planner.surveys.isOptional(index) && result.didNotStart();
+        return planner.surveys.isOptional(index) && result.refusedToStart();
     }
 
     /// Whether the search cannot go on, because this try has failed and no other has shown that the system runs at all.

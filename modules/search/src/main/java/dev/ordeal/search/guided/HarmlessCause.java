@@ -1,5 +1,6 @@
 package dev.ordeal.search.guided;
 
+import dev.ordeal.checker.failure.Excuse;
 import java.util.Arrays;
 
 /// Why a try got no verdict although it hides no violation.
@@ -8,7 +9,7 @@ enum HarmlessCause {
     UNSUPPORTED_SIZE(""),
 
     /// The try tested longer values or more keys than the system accepts.
-    DATA_SIZE_REJECTED("it tried longer values or more keys than the system accepts"),
+    DATA_SIZE_REJECTED(Excuse.SIZE_REFUSED.words()),
 
     /// The faults let too few operations through.
     TOO_HARSH("too few operations succeeded"),

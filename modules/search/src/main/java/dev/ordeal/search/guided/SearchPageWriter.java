@@ -101,7 +101,7 @@ final class SearchPageWriter {
         List<String> failures =
                 outcome.history()
                         .nemesis(NemesisEvent.NodeFailed.class)
-                        .filter(failure -> failure.excuse().isEmpty())
+                        .filter(NemesisEvent.NodeFailed::isFinding)
                         .map(NemesisEvent.NodeFailed::reason)
                         .toList();
         Map<String, SearchPage.Count> assertions = new TreeMap<>();

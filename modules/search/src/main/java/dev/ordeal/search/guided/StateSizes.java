@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /// Finds out how long the values and how many the keys of a store can be, and draws sizes up to that. Each size first gets a short *trial*
-/// without faults. Nobody has claimed that the store or its client takes it, so a trial that goes wrong only rules its size out.
+/// without faults. Nobody has claimed that the store or its client takes it, so a [refusal][SizeRefusal] only rules its size out.
 final class StateSizes {
 
     private static final int MANY_KEYS = 300;

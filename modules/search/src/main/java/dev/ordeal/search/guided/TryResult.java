@@ -2,6 +2,8 @@ package dev.ordeal.search.guided;
 
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.failure.FailureOutput;
+import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.Try;
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// @param loadUntilEvidenceNanos for the bugs that showed during the load, how much of the load they need
 /// @param maskingChecks the violated checks, if a check of the user got no verdict beside them. A violated run does not wait for late work
 /// @param warnings by the name of a check or by a status, the first one
+/// @param excused quotes of the failures of nodes that were excused, by their kind
+/// @param refusal the error that [would rule out its size][SizeRefusal], if it is the trial of one; null: there is none
 /// @param cut why the run did not reach its end; null if it did
 /// @param usedFiles the paths that its programs started or read
 /// @param notes for the user, on what could not be observed
@@ -37,6 +41,8 @@ record TryResult(
         Map<BugId, Long> loadUntilEvidenceNanos,
         List<String> maskingChecks,
         Map<String, String> warnings,
+        Map<String, String> excused,
+        @Nullable String refusal,
         Outcome.@Nullable Cause cut,
         List<String> usedFiles,
         List<String> notes,
@@ -52,7 +58,7 @@ record TryResult(
         Observation seen = Observation.of(done);
         List<BugId> bugs = BugId.allIn(plan, outcome.judgement());
         return new TryResult(
-                outcome.wasCutBy(Outcome.Cause.UNANSWERED) && mayBeTooSlow(plan)
+                outcome.wasCutBy(Outcome.Cause.UNANSWERED) && bugs.isEmpty() && mayBeTooSlow(plan)
                         ? seen.excused(HarmlessCause.TOO_SLOW)
                         : seen,
                 bugs,
@@ -69,6 +75,8 @@ record TryResult(
                 findLoadsUntilEvidence(bugs, plan, outcome),
                 maskingChecks(plan, outcome),
                 warnings(outcome),
+                NodeFailures.quoteExcused(outcome.history()),
+                SizeRefusal.findIn(done).orElse(null),
                 outcome.cut() == null ? null : outcome.cut().cause(),
                 outcome.trace().usedFiles(),
                 outcome.trace().notes(),
@@ -115,7 +123,7 @@ record TryResult(
                 .toList();
     }
 
-    /// The same try, in which whatever went wrong only rules out the size that it has tried.
+    /// The same try, in which the refusal only rules out the size that it has tried.
     TryResult rulingOutItsDataSize() {
         return new TryResult(
                 observation.excused(HarmlessCause.DATA_SIZE_REJECTED).with(Map.of()),
@@ -124,6 +132,8 @@ record TryResult(
                 Map.of(),
                 List.of(),
                 Map.of(),
+                excused,
+                refusal,
                 cut,
                 usedFiles,
                 notes,
@@ -131,8 +141,11 @@ record TryResult(
                 syscalls);
     }
 
-    boolean didNotStart() {
-        return cut == Outcome.Cause.NOT_STARTED || cut == Outcome.Cause.UNANSWERED;
+    /// Whether the system did not start, and neither a violation nor a segmentation fault is the reason.
+    boolean refusedToStart() {
+        return (cut == Outcome.Cause.NOT_STARTED || cut == Outcome.Cause.UNANSWERED)
+                && bugs.isEmpty()
+                && !FailureOutput.quotesMemoryError(observation.sentence());
     }
 
     /// Whether it starts with drawn speeds or settings, and no fault can have kept it from starting.

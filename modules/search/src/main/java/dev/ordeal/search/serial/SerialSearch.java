@@ -4,6 +4,7 @@ import dev.ordeal.applicationchecks.serial.Anomaly;
 import dev.ordeal.applicationchecks.serial.PairResult;
 import dev.ordeal.applicationchecks.serial.Purpose;
 import dev.ordeal.applicationchecks.serial.SerialCheck;
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.search.experiment.Account.Topic;
@@ -482,7 +483,9 @@ public final class SerialSearch {
             result.notes().forEach(note -> list.remark(Topic.NOTE, note));
             result.accepted()
                     .forEach(anomaly ->
-                            list.remark(Topic.HIDDEN, "accepted: " + anomaly.site().inWords()));
+                            list.remark(
+                                    Topic.HIDDEN,
+                                    Excuse.ACCEPTED.words() + ": " + anomaly.site().inWords()));
         }
     }
 

@@ -24,7 +24,7 @@ public final class EvidenceTime {
                 .max()
                 .orElseGet(() ->
                         history.nemesis(NemesisEvent.NodeFailed.class)
-                                .filter(failure -> failure.excuse().isEmpty())
+                                .filter(NemesisEvent.NodeFailed::isFinding)
                                 .mapToLong(NemesisEvent::timeNanos)
                                 .findFirst()
                                 .orElse(history.endNanos()));

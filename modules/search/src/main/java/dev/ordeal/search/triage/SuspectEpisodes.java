@@ -77,7 +77,7 @@ public final class SuspectEpisodes {
 
     private Stream<Integer> withFailedNode(Violation violation) {
         return history.nemesis(NemesisEvent.NodeFailed.class)
-                .filter(failure -> failure.excuse().isEmpty())
+                .filter(NemesisEvent.NodeFailed::isFinding)
                 .sorted(
                         Comparator.comparing(
                                 failure -> !violation.sentence().contains(failure.reason())))

@@ -79,6 +79,8 @@ final class SurveysTest {
                 Map.of(),
                 List.of(),
                 Map.of(),
+                Map.of(),
+                null,
                 cause,
                 List.of(),
                 List.of(),

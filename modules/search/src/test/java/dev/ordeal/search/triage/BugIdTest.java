@@ -193,7 +193,7 @@ final class BugIdTest {
 
     private static Finding nodes(String exit, FailureSite site) {
         HistoryBuilder history = new HistoryBuilder();
-        history.nemesis(new NodeFailed(1, "n1", exit, "AssertionError", List.of(), "", site));
+        history.nemesis(new NodeFailed(1, "n1", exit, "AssertionError", List.of(), site));
         return new Judge()
                 .check(
                         "nodes",

@@ -99,6 +99,11 @@ public final class Damage {
         return damaged;
     }
 
+    /// Whether a bit of the node's data was flipped since it last served.
+    public boolean hasUnreadFlip(NodeId node) {
+        return unread.containsKey(node);
+    }
+
     /// Notes that the node is ready, with the data that it has read.
     public void read(NodeId node) {
         unread.remove(node);

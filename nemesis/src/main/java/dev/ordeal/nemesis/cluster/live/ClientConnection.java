@@ -1,6 +1,8 @@
 package dev.ordeal.nemesis.cluster.live;
 
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.Responses;
+import dev.ordeal.checker.history.Result;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Connection;
@@ -22,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Drives a blocking [Client] on its own virtual thread. An exception is an unknown outcome, except a [ClusterException], which ends the
@@ -38,6 +41,7 @@ final class ClientConnection implements Connection {
     private final long process;
     private final @Nullable NodeEvidence evidence;
     private final Repeats repeats;
+    private final LongPredicate hasNodeEndedSince;
     private final int maxTimeouts;
     private final ExecutorService thread;
     private long changes;
@@ -51,6 +55,7 @@ final class ClientConnection implements Connection {
     private volatile @Nullable ResponseLog log;
 
     /// @param evidence names operations as the nodes record them; null: they record nothing
+    /// @param hasNodeEndedSince tells whether any node has gone down since a `System.nanoTime()`
     /// @param maxTimeouts how many timeouts an operation of several requests may take
     ClientConnection(
             Scheduler scheduler,
@@ -58,6 +63,7 @@ final class ClientConnection implements Connection {
             long process,
             @Nullable NodeEvidence evidence,
             Repeats repeats,
+            LongPredicate hasNodeEndedSince,
             int maxTimeouts) {
         this.maxTimeouts = maxTimeouts;
         this.scheduler = scheduler;
@@ -65,6 +71,7 @@ final class ClientConnection implements Connection {
         this.process = process;
         this.evidence = evidence;
         this.repeats = repeats;
+        this.hasNodeEndedSince = hasNodeEndedSince;
         this.thread =
                 Executors.newSingleThreadExecutor(
                         RunThreads.of(scheduler, Thread.ofVirtual().name("client-" + process)));
@@ -113,7 +120,27 @@ final class ClientConnection implements Connection {
         }
         ResponseLog ofCall = new ResponseLog();
         log = ofCall;
-        return reporting.invoke(operation, timeout, ofCall);
+        long beganNanos = System.nanoTime();
+        Completion completion = reporting.invoke(operation, timeout, ofCall);
+        // Any node counts, because the one that was asked may pass on the response of another.
+        if (ofCall.hasUnframedValue()
+                && restsOnValue(completion)
+                && hasNodeEndedSince.test(beganNanos)) {
+            return new Completion.Unknown(
+                    "the response has no Content-Length, and may be cut off, because "
+                            + Excuse.BODY_CUT.words());
+        }
+        return completion;
+    }
+
+    /// An acknowledgement needs only its status. A compare-and-set may be refused because of a value that it has read first.
+    private static boolean restsOnValue(Completion completion) {
+        return switch (completion) {
+            case Completion.Ok done -> done.seen() instanceof Result.Value;
+            case Completion.Refused refused -> true;
+            case Completion.Failed failed -> false;
+            case Completion.Unknown unknown -> false;
+        };
     }
 
     @Override

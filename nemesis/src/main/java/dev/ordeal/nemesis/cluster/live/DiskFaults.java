@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.cluster.live;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.NodeDisks;
 import dev.ordeal.nemesis.cluster.NodeHost;
@@ -34,11 +35,6 @@ record DiskFaults(
         Damage damage,
         NodeWatch watch,
         NodeLives lives) {
-    /// Why a node may end, or write failures to its log.
-    private static final String FAILS = "its disk failed";
-
-    private static final String CALL_FAILS = "a system call returned EIO";
-
     private static final Duration ROOM_WAIT = Duration.ofSeconds(10);
 
     CompletableFuture<Void> losePower(Set<NodeId> victims, boolean atOnce) {
@@ -57,7 +53,7 @@ record DiskFaults(
         return workers.onEach(
                 victims,
                 victim -> {
-                    watch.of(victim).excuse(FAILS);
+                    watch.of(victim).excuse(Excuse.DISK_FAILED);
                     if (failure == DiskFailure.FULL) {
                         disks.fill(victim);
                     } else {
@@ -90,7 +86,7 @@ record DiskFaults(
 
     void strike(Injection.AtCall call) {
         if (call.fault() == CallFault.FAIL) {
-            watch.of(call.node()).excuse(CALL_FAILS);
+            watch.of(call.node()).excuse(Excuse.CALL_FAILED);
         }
         host.supervisor().orElseThrow().strike(call);
     }
@@ -100,7 +96,7 @@ record DiskFaults(
         host.supervisor().orElseThrow().heal(call);
         if (call.fault() == CallFault.FAIL) {
             lives.kill(call.node());
-            watch.of(call.node()).noExcuse(CALL_FAILS);
+            watch.of(call.node()).noExcuse(Excuse.CALL_FAILED);
         }
     }
 
@@ -119,14 +115,16 @@ record DiskFaults(
         if (host.life(node) == Life.DEAD) {
             lives.kill(node);
         }
-        watch.of(node).noExcuse(FAILS);
+        watch.of(node).noExcuse(Excuse.DISK_FAILED);
     }
 
     /// Flips bits on the disks of dead nodes. At most a minority of `all` may be lost for good.
     CompletableFuture<Void> flip(Set<NodeId> victims, int all) {
         return workers.change(() -> {
-            victims.forEach(victim -> watch.of(victim).excuse("a bit of its disk was flipped"));
             damage.flip(victims.stream().filter(lives::isDown).toList(), (all - 1) / 2);
+            victims.stream()
+                    .filter(damage::hasUnreadFlip)
+                    .forEach(victim -> watch.of(victim).excuse(Excuse.BIT_FLIPPED));
         });
     }
 
@@ -142,7 +140,7 @@ record DiskFaults(
                     damage.files.spare(victim, "this fault has not ended it");
                 } else if (damage.files.damage(
                         injection.damage(), victim, damage.flippedOrLost())) {
-                    watch.of(victim).excuse(NodeLives.DAMAGED);
+                    watch.of(victim).excuse(Excuse.FILE_DAMAGED);
                 }
             }
         });

@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.cluster.live;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
@@ -61,9 +62,6 @@ final class FaultsInForce {
                     Duration.ofSeconds(5).toNanos(), Duration.ofMillis(500).toNanos());
 
     private static final Duration TELL_WAIT = Duration.ofSeconds(10);
-
-    /// Why a node may end, or write failures to its log.
-    private static final String MEMBERS_CHANGE = "the members were changed";
 
     /// A new server must catch up first. A node that is no longer leader may never answer.
     private static final Duration CHANGE_WAIT = Duration.ofSeconds(5);
@@ -216,11 +214,8 @@ final class FaultsInForce {
             case Injection.Impaired impaired
                     when isNew && impaired.impairment() == Impairment.FLAPPING ->
                     flap(impaired, new AtomicBoolean());
-            case Injection.Reconfigured reconfigured -> {
-                // A member that was removed may end, and it is the leader who chooses some of them.
-                cluster.nodes().forEach(node -> watch.of(node).excuse(MEMBERS_CHANGE));
-                yield change().thenCompose(done -> administrator.strike(reconfigured));
-            }
+            case Injection.Reconfigured reconfigured ->
+                    change().thenCompose(done -> administrator.strike(reconfigured));
             case Injection.Silenced(var victims) when isNew -> changePower(victims);
             case Injection.AtConnections tcp when isNew ->
                     workers.change(() -> host.tcp().orElseThrow().strike(tcp));
@@ -319,7 +314,8 @@ final class FaultsInForce {
     private CompletableFuture<Void> membersAreLeftAlone() {
         return injections.stream().anyMatch(Injection.Reconfigured.class::isInstance)
                 ? CompletableFuture.completedFuture(null)
-                : workers.onEach(cluster.nodes(), node -> watch.of(node).noExcuse(MEMBERS_CHANGE));
+                : workers.onEach(
+                        cluster.nodes(), node -> watch.of(node).noExcuse(Excuse.MEMBER_REMOVED));
     }
 
     /// Sets the clocks right before the nodes start for the first time.
@@ -553,6 +549,9 @@ final class FaultsInForce {
 
         @Override
         public void ask(NodeId node, Membership.Change change, Consumer<Boolean> onAnswer) {
+            if (change instanceof Membership.Change.Remove(NodeId removed)) {
+                watch.of(removed).excuse(Excuse.MEMBER_REMOVED);
+            }
             Membership membership = (Membership) spec.system();
             var unused =
                     workers.ask(() -> membership.change(host.outside(node), change, CHANGE_WAIT))

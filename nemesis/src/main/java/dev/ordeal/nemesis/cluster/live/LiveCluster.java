@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.cluster.live;
 
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.Incident;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.Link;
@@ -396,6 +397,7 @@ public final class LiveCluster implements Cluster {
                 process,
                 spec.system() instanceof NodeEvidence evidence ? evidence : null,
                 faults.repeats(),
+                lives::hasAnyEndedSince,
                 sessions().map(ClientSessions::maxTimeouts).orElse(1));
     }
 
@@ -443,7 +445,7 @@ public final class LiveCluster implements Cluster {
 
     private void failed(NodeFailed failure) {
         if (spec.versions() != null && spec.versions().isNewJobAtOldNode(failure)) {
-            report(Containers.with(failure, failure.reason(), "it had the old version"));
+            report(failure.excusedBy(Excuse.OLD_VERSION));
             return;
         }
         if (!failure.hasEnded() || containers.isEmpty()) {
@@ -456,7 +458,7 @@ public final class LiveCluster implements Cluster {
     }
 
     private void report(NodeFailed failure) {
-        if (failure.excuse().isEmpty()) {
+        if (failure.isFinding()) {
             spec.notes().accept(failure.sentence());
         }
         scheduler.after(0, () -> onFailure.accept(failure));

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.cluster.live;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.stream.Collectors.joining;
 
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
@@ -70,9 +71,9 @@ final class StepRun {
     private final StepRoles roles;
 
     /// Why a node may end by itself while the steps run.
-    private final String excuse;
 
     private final Map<String, String> kept = new ConcurrentSkipListMap<>();
+
     private final SortedSet<NodeId> killed = new TreeSet<>();
     private final SortedSet<NodeId> stopped = new TreeSet<>();
     private final SortedSet<NodeId> paused = new TreeSet<>();
@@ -88,7 +89,6 @@ final class StepRun {
         this.tools = tools;
         this.host = tools.host;
         this.workers = tools.workers;
-        this.excuse = "the steps of " + fault.name() + " may end it";
         this.roles =
                 new StepRoles(
                         tools.spec,
@@ -145,7 +145,8 @@ final class StepRun {
                 && steps.stream()
                         .takeWhile(step -> !endsTarget(step))
                         .anyMatch(step -> step.action() instanceof FaultStep.Run)) {
-            targets().forEach(node -> tools.watch.of(node).excuse(excuse));
+            targets()
+                    .forEach(node -> tools.watch.of(node).excuse(Excuse.FAULT_STEPS, fault.name()));
             targets().forEach(host::expectEndByCommand);
         }
         return runAll("do", fault.steps())
@@ -330,7 +331,8 @@ final class StepRun {
     }
 
     private CompletableFuture<Void> endExcuse(List<NodeId> nodes) {
-        return workers.onEach(nodes, node -> tools.watch.of(node).noExcuse(excuse));
+        return workers.onEach(
+                nodes, node -> tools.watch.of(node).noExcuse(Excuse.FAULT_STEPS, fault.name()));
     }
 
     private CompletableFuture<Void> stop(List<NodeId> nodes) {
@@ -421,7 +423,8 @@ final class StepRun {
     ///     system is not accused
     private CompletableFuture<Void> startAndAwait(
             List<NodeId> nodes, List<NodeId> withOtherCommand) {
-        withOtherCommand.forEach(node -> tools.watch.of(node).excuse(excuse));
+        withOtherCommand.forEach(
+                node -> tools.watch.of(node).excuse(Excuse.FAULT_STEPS, fault.name()));
         killed.removeAll(nodes);
         stopped.removeAll(nodes);
         return tools.applyHeld
@@ -442,7 +445,7 @@ final class StepRun {
     }
 
     private CompletableFuture<Void> leave(NodeId node, Duration limit) {
-        tools.watch.of(node).excuse(excuse);
+        tools.watch.of(node).excuse(Excuse.FAULT_STEPS, fault.name());
         return workers.await(() -> members().remove(node, limit))
                 .thenRun(() -> report.add("removed " + node + " from the members"));
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.cluster.logs;
 
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import java.io.IOException;
 import java.util.HashMap;
@@ -10,18 +11,21 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Reports what the output of one node, or of the clients, shows, and what could not be checked in it. For one thread at a time.
 public final class FailureReports {
     /// Further reports with the same excuse are left out. Excused ones never crowd out a finding.
     private static final int MAX_REPORTS = 20;
 
+    private record Group(@Nullable Excuse excuse, boolean isUnchecked) {}
+
     public final BoundedMatcher matcher;
     private final String source;
     private final List<Pattern> allowed;
     private final Consumer<NodeFailed> listener;
     private final Consumer<String> onFlood;
-    private final Map<String, Set<String>> kindsByExcuse = new HashMap<>();
+    private final Map<Group, Set<String>> kindsByGroup = new HashMap<>();
 
     /// @param outside as for [BoundedMatcher]
     public FailureReports(
@@ -44,7 +48,9 @@ public final class FailureReports {
     /// Reports the first failure of a kind.
     public void once(String kind, NodeFailed failure) {
         Set<String> kinds =
-                kindsByExcuse.computeIfAbsent(failure.excuse(), first -> new HashSet<>());
+                kindsByGroup.computeIfAbsent(
+                        new Group(failure.excuse(), failure.isUnchecked()),
+                        first -> new HashSet<>());
         if (kinds.size() < MAX_REPORTS && kinds.add(kind)) {
             listener.accept(failure);
         }
@@ -52,11 +58,12 @@ public final class FailureReports {
 
     /// No fault excuses an assertion that must always hold.
     public void broken(Assertions.Broken broken) {
-        String excuse = isAllowed(broken.sentence()) ? "allowed" : "";
+        NodeFailed failure =
+                NodeFailed.asserting(
+                        System.nanoTime(), source, broken.sentence(), broken.details());
         once(
                 broken.sentence(),
-                NodeFailed.asserting(
-                        System.nanoTime(), source, broken.sentence(), broken.details(), excuse));
+                isAllowed(broken.sentence()) ? failure.excusedBy(Excuse.ALLOWED) : failure);
     }
 
     public void unchecked(String why) {

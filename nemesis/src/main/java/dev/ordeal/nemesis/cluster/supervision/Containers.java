@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.cluster.supervision;
 
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
@@ -140,35 +141,22 @@ public final class Containers {
                         isStarting || !inForce.isEmpty() ? OptionalLong.of(now) : healedNanos);
         NodeFailed judged =
                 switch (outcome) {
-                    case RESTARTED -> with(exit, exit.reason(), NodeFailed.RESTARTED);
-                    case COMPLETED -> with(exit, exit.reason(), NodeFailed.COMPLETED);
+                    case RESTARTED -> exit.excusedBy(Excuse.RESTART_POLICY);
+                    case COMPLETED -> exit.excusedBy(Excuse.ONE_SHOT);
                     case KEEPS_EXITING ->
-                            with(
-                                    exit,
+                            exit.withReason(
                                     "it keeps exiting after healing, with %s restarts so far%s"
                                             .formatted(
                                                     restart.restarts(),
                                                     exit.reason().isEmpty()
                                                             ? ""
-                                                            : ": " + exit.reason()),
-                                    exit.excuse());
+                                                            : ": " + exit.reason()));
                     case FAILED -> exit;
                 };
-        if (judged.excuse().isEmpty()) {
+        if (judged.isFinding()) {
             failed.add(node);
         }
         return judged;
-    }
-
-    public static NodeFailed with(NodeFailed exit, String reason, String excuse) {
-        return new NodeFailed(
-                exit.timeNanos(),
-                exit.node(),
-                exit.exit(),
-                reason,
-                exit.log(),
-                excuse,
-                exit.site());
     }
 
     /// After the last fault: waits until each restarted node stays up, or keeps exiting. Otherwise the end of the run would hide a crash loop.

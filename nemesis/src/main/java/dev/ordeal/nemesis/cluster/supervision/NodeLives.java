@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.cluster.supervision;
 
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -33,11 +35,6 @@ public final class NodeLives {
 
     /// How long a node is awaited while it is [hindered][#isHindered], or twice the slowest start.
     private static final Duration HINDERED_WAIT = Duration.ofSeconds(5);
-
-    /// Why a node may write failures to its log.
-    private static final String STOPPING = "it was being stopped";
-
-    public static final String DAMAGED = "one of its files was damaged";
 
     /// A node with a damaged file refuses it if it does not serve within this time, or three times the slowest start.
     private static final Duration REPAIR_WAIT = Duration.ofSeconds(15);
@@ -71,6 +68,8 @@ public final class NodeLives {
 
     /// The nodes with a damaged file that do not serve. They may run, also because their engine keeps restarting them.
     private final Set<NodeId> refusing = ConcurrentHashMap.newKeySet();
+
+    private final AtomicInteger endsInProgress = new AtomicInteger();
 
     private volatile boolean pausesStarts;
 
@@ -305,10 +304,7 @@ public final class NodeLives {
                     slowestStartNanos.accumulateAndGet(waited, Math::max);
                 }
                 served.add(node);
-                damage.read(node);
-                if (damage.files.served(node)) {
-                    watch.of(node).noExcuse(DAMAGED);
-                }
+                noteDataRead(node);
                 return;
             }
             if (Thread.currentThread().isInterrupted()) {
@@ -348,6 +344,23 @@ public final class NodeLives {
             }
             // Where a look is dear, many of them would delay the start.
             LockSupport.parkNanos(host.readyInterval().toNanos());
+        }
+    }
+
+    /// A node that serves has not refused its data. If that is damaged, the node may still find out later.
+    private void noteDataRead(NodeId node) {
+        boolean wasFlipped = damage.hasUnreadFlip(node);
+        boolean wasDamaged = damage.files.isUnproven(node);
+        damage.read(node);
+        boolean isRestored = damage.files.served(node);
+        if (wasFlipped || (wasDamaged && !isRestored)) {
+            watch.of(node).excuse(Excuse.DAMAGE_FOUND_LATER);
+        }
+        if (wasFlipped) {
+            watch.of(node).noExcuse(Excuse.BIT_FLIPPED);
+        }
+        if (wasDamaged) {
+            watch.of(node).noExcuse(Excuse.FILE_DAMAGED);
         }
     }
 
@@ -398,7 +411,11 @@ public final class NodeLives {
     /// Ends a node in this way, unless it is lost already. The next change starts it, if it shall run.
     public void end(NodeId node, Consumer<NodeId> how) {
         if (driven.containsKey(node) && !spec.isAbsent(node) && !damage.lost().contains(node)) {
+            if (isStopping(node) && host.life(node) == Life.DEAD) {
+                watch.of(node).reportCrashInStop();
+            }
             expectEnd(node);
+            endsInProgress.incrementAndGet();
             try {
                 how.accept(node);
             } catch (ClusterException e) {
@@ -406,12 +423,30 @@ public final class NodeLives {
                     watch.of(node).started(); // It may have survived, and must not crash unseen.
                 }
                 throw e;
+            } finally {
+                watch.of(node).noteDown();
+                endsInProgress.decrementAndGet();
             }
             driven.put(node, Life.DEAD);
             if (stopping.remove(node)) {
-                watch.of(node).noExcuse(STOPPING);
+                watch.of(node).noExcuse(Excuse.STOPPING);
             }
         }
+    }
+
+    /// Whether a node has gone down since this time, or is going down now, so that its connections were closed.
+    public boolean hasAnyEndedSince(long nanos) {
+        return endsInProgress.get() > 0
+                || driven.keySet().stream().anyMatch(node -> hasEndedSince(node, nanos));
+    }
+
+    /// The host is asked only about a node that may exit without a violation, because a question may be slow.
+    private boolean hasEndedSince(NodeId node, long nanos) {
+        NodeWatch.Watched watched = watch.of(node);
+        boolean mayHaveExitedUnseen =
+                driven.get(node) == Life.RUNNING && !watch.hasEnded(node) && watched.hasExcuse();
+        return (mayHaveExitedUnseen && host.life(node) == Life.DEAD)
+                || watched.wentDownSince(nanos);
     }
 
     private void expectEnd(NodeId node) {
@@ -435,7 +470,7 @@ public final class NodeLives {
             return false;
         }
         stopping.add(node);
-        watch.of(node).excuse(STOPPING);
+        watch.of(node).excuse(Excuse.STOPPING);
         if (driven.put(node, Life.RUNNING) == Life.PAUSED) {
             host.resume(node);
         }

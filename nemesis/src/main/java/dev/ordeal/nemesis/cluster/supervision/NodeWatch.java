@@ -1,8 +1,12 @@
 package dev.ordeal.nemesis.cluster.supervision;
 
+import static dev.ordeal.nemesis.cluster.supervision.LifeLog.REMARK;
+import static dev.ordeal.nemesis.cluster.supervision.LifeLog.TO_END_NANOS;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
+import dev.ordeal.checker.failure.Excuse;
+import dev.ordeal.checker.failure.FailureOutput;
 import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.NodeId;
@@ -23,6 +27,9 @@ import dev.ordeal.nemesis.cluster.logs.LogInvariants;
 import dev.ordeal.nemesis.cluster.logs.LoggedFacts;
 import dev.ordeal.nemesis.cluster.logs.LoggedLeader;
 import dev.ordeal.nemesis.cluster.logs.NodeLog;
+import dev.ordeal.nemesis.cluster.logs.RuntimeMessages;
+import dev.ordeal.nemesis.cluster.supervision.NodeExcuses.Granted;
+import dev.ordeal.nemesis.cluster.supervision.NodeExcuses.Offer;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.LogRules;
@@ -36,10 +43,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -49,21 +57,13 @@ import org.jspecify.annotations.Nullable;
 /// Watches the nodes of a cluster: whether they end although nobody was about to [end][Watched#ending()] them, and whether their logs
 /// report a failure. What it cannot read or check is reported too. Any thread may call its methods.
 public final class NodeWatch implements AutoCloseable {
-    /// A program that reports its failure ends within this time, or not at all. It may have much to write.
-    private static final long TO_END_NANOS = 2_000_000_000L;
-
     private static final String CAME_BACK = "something started it again";
 
     /// Until a program has a session of its own, it gets the signals that end this tool. See [Command#detached][dev.ordeal.nemesis.cluster.Command#detached].
     private static final Set<String> SIGNALLED = Set.of(ExitWords.of(130), ExitWords.of(143));
 
-    private static final String NOT_BEGUN = "a signal ended it before its program began";
-
     /// So many lines are kept, because a trace of all threads may stand between the reason of an end and the end.
     private static final int MAX_LINES = 10_000;
-
-    /// Virtual time begins its own lines in a log with this, such as those about a call that it refused.
-    private static final String REMARK = "ordeal: ";
 
     private static final int MAX_REMARKS = 3;
 
@@ -82,17 +82,24 @@ public final class NodeWatch implements AutoCloseable {
     ///
     /// @param index of its line in the node's log; negative if it is in another log, or still incomplete
     /// @param shape the line without its numbers
-    /// @param excuse those that held when it was read
-    /// @param isOnlyLevel whether it is no failure unless an end follows
+    /// @param offers those that held when it was read
+    /// @param needsEnd whether it is no failure unless an end follows
     private record Pending(
-            String line, int index, String shape, String excuse, boolean isOnlyLevel, long nanos) {}
+            String line,
+            int index,
+            String shape,
+            List<Offer> offers,
+            boolean needsEnd,
+            long nanos) {}
 
     private final NodeHost host;
     private final ClusterSpec spec;
     private final List<Pattern> failures;
 
-    /// The failures that count also if the process keeps running.
-    private final List<Pattern> certainFailures;
+    /// The failures that the user has added. They count anywhere in a line.
+    private final List<Pattern> ownFailures;
+
+    private final boolean isApplication;
 
     private final List<Pattern> allowed;
     private final Consumer<NodeFailed> listener;
@@ -117,11 +124,8 @@ public final class NodeWatch implements AutoCloseable {
         this.host = host;
         LogRules rules = spec.system().logRules().and(spec.failures(), spec.allowed());
         this.failures = rules.failures().stream().map(LogRules::pattern).toList();
-        List<String> certain = new ArrayList<>(rules.failures());
-        if (isApplication(spec)) {
-            certain.remove(LogRules.LOG_LEVEL);
-        }
-        this.certainFailures = certain.stream().map(LogRules::pattern).toList();
+        this.ownFailures = rules.ownFailures().stream().map(LogRules::pattern).toList();
+        this.isApplication = isApplication(spec);
         this.allowed = rules.allowed().stream().map(LogRules::pattern).toList();
         this.listener = listener;
         this.assertions = new Assertions(rules);
@@ -240,7 +244,7 @@ public final class NodeWatch implements AutoCloseable {
         private final AssertionFiles asserted;
         private final LoggedFacts facts;
         private final Map<Path, GrowingFile> companionLogs = new TreeMap<>();
-        private final List<String> life = new ArrayList<>();
+        private final LifeLog life = new LifeLog();
         private final List<String> remarks = new ArrayList<>();
 
         private final List<Pending> pending = new ArrayList<>();
@@ -256,7 +260,10 @@ public final class NodeWatch implements AutoCloseable {
         /// Whether the node ended by itself, and was not started again.
         private volatile boolean ended;
 
-        private final Set<String> excuses = new ConcurrentSkipListSet<>();
+        private final NodeExcuses excuses = new NodeExcuses();
+
+        /// When it last went down, for whatever reason.
+        private volatile OptionalLong downNanos = OptionalLong.empty();
 
         Watched(NodeId node) {
             this.node = node;
@@ -277,15 +284,47 @@ public final class NodeWatch implements AutoCloseable {
             }
         }
 
-        /// From now on, a fault may end this node, or make it write failures to its log.
-        public void excuse(String why) {
-            excuses.add(why);
+        /// From now on, a fault may end this node, or make it write failures to its log, if its output has the evidence for that.
+        public void excuse(Excuse excuse) {
+            excuse(excuse, "");
+        }
+
+        /// @param fault tells apart faults that have the same excuse
+        public void excuse(Excuse excuse, String fault) {
+            excuses.offer(excuse, fault);
         }
 
         /// The fault is over. What happens from now on has another cause.
-        public void noExcuse(String why) {
+        public void noExcuse(Excuse excuse) {
+            noExcuse(excuse, "");
+        }
+
+        public void noExcuse(Excuse excuse, String fault) {
             look(true);
-            excuses.remove(why);
+            excuses.withdraw(excuse, fault);
+        }
+
+        boolean hasExcuse() {
+            return !excuses.current().isEmpty();
+        }
+
+        void noteDown() {
+            downNanos = OptionalLong.of(System.nanoTime());
+        }
+
+        boolean wentDownSince(long nanos) {
+            return downNanos.stream().anyMatch(down -> down - nanos >= 0);
+        }
+
+        /// The node has exited after its stop signal. Any exit code will do for that, but a crash is reported.
+        synchronized void reportCrashInStop() {
+            host.fetchLog(node, true);
+            read(true);
+            String exit = host.exit(node);
+            if (!exit.isEmpty() && grantForEnd(exit).isEmpty()) {
+                endedWithFailure = true;
+                tellEnd(exit);
+            }
         }
 
         /// The node is about to be started.
@@ -296,7 +335,7 @@ public final class NodeWatch implements AutoCloseable {
             report();
             life.clear();
             remarks.clear();
-            excuses.remove(NOT_BEGUN);
+            excuses.withdraw(Excuse.NOT_BEGUN, "");
             asserted.readAndDelete();
             facts.countStart();
         }
@@ -317,7 +356,7 @@ public final class NodeWatch implements AutoCloseable {
         /// How a node ended that did not start, and the line of its log that says why.
         public synchronized String lastWords() {
             look(true);
-            String reason = new LastWords(life, this::isFailure).reason(recent);
+            String reason = new LastWords(life.lines(), this::isFailure).reason(recent);
             String words =
                     reason.isEmpty()
                             ? "it wrote nothing to its log"
@@ -338,7 +377,7 @@ public final class NodeWatch implements AutoCloseable {
         /// Whether its last end came with a failure in the log, such as a panic, or with a failed assertion.
         public synchronized boolean hasCrashed() {
             return endedWithFailure
-                    || life.reversed().stream()
+                    || life.lines().reversed().stream()
                             .filter(line -> !NodeLog.isContinuation(line))
                             .limit(NodeLog.LINES)
                             .anyMatch(FAILED_ASSERTION.asPredicate());
@@ -388,24 +427,41 @@ public final class NodeWatch implements AutoCloseable {
                 return;
             }
             String exit = host.exit(node);
+            noteDown();
             ended = true;
-            endedWithFailure = !pending.isEmpty();
+            endedWithFailure =
+                    !pending.isEmpty()
+                            || life.lastLines().stream().anyMatch(FailureOutput::quotesMemoryError);
             // What explains the end does not explain an earlier failure.
-            report(failure -> exit.isEmpty() || !failure.excuse.equals(currentExcuse()));
-            if (life.isEmpty() && SIGNALLED.contains(exit)) {
-                excuse(NOT_BEGUN);
+            report(failure -> exit.isEmpty() || !failure.offers.equals(excuses.current()));
+            if (life.lines().isEmpty() && SIGNALLED.contains(exit)) {
+                excuse(Excuse.NOT_BEGUN);
             }
             if (!exit.isEmpty()) {
                 tellEnd(exit);
             }
         }
 
-        /// An earlier error that is allowed does not excuse a failure after it.
         private void tellEnd(String exit) {
-            String last = NodeLog.reason(life, this::isFailure);
-            String reason = new LastWords(life, this::isFailure).reason(recent);
-            boolean hasFailed = isFailure(last);
-            tellEnd(exit, reason, isAllowed(exit, last) || (!hasFailed && isAllowed(exit, reason)));
+            String reason = new LastWords(life.lines(), this::isFailure).reason(recent);
+            tellEnd(exit, reason, isEndAllowed(exit, reason));
+        }
+
+        /// An earlier error that is allowed does not excuse a failure or a crash after it.
+        private boolean isEndAllowed(String exit, String reason) {
+            FailureOutput output =
+                    FailureOutput.ofEnd(
+                            exit, life.lastLines(), Integer.MAX_VALUE, this::isCertainFailure);
+            if (output.isCrash() && (output.hasMemoryError() || !output.crashLines().isEmpty())) {
+                return reports.isAllowed(exit)
+                        || output.crashLines().stream().anyMatch(reports::isAllowed);
+            }
+            String last = NodeLog.reason(life.lastLines(), this::isFailure);
+            boolean isRecent =
+                    life.lastLines().stream()
+                            .anyMatch(line -> !line.isBlank() && reason.startsWith(line.strip()));
+            return isAllowed(exit, last)
+                    || (!isFailure(last) && isRecent && isAllowed(exit, reason));
         }
 
         /// @param all whether nothing will be added to the log
@@ -469,29 +525,29 @@ public final class NodeWatch implements AutoCloseable {
 
         /// A start script that truncates the log removes only earlier lives, which were read.
         private void reportRewrite() {
-            if (!life.isEmpty()) {
+            if (!life.lines().isEmpty()) {
                 reports.unchecked(
                         "its log was truncated, so lines may be lost: write to /dev/stdout and /dev/stderr with >> instead of >");
             }
         }
 
         private void readLine(String line, long now) {
-            if (life.size() == 2 * MAX_LINES) {
+            if (life.lines().size() == 2 * MAX_LINES) {
                 report();
-                life.subList(0, MAX_LINES).clear();
+                life.removeFirst(MAX_LINES);
                 remarks.subList(0, Math.max(0, remarks.size() - MAX_REMARKS)).clear();
             }
             recent = now - lastLineNanos > TO_END_NANOS ? 1 : recent + 1;
             lastLineNanos = now;
             String shown = NodeLog.shown(line);
-            life.add(shown);
+            life.add(shown, now);
             if (shown.startsWith(REMARK)) {
                 remarks.add(shown.substring(REMARK.length()));
             }
             assertions.logged(line, reports.matcher);
             leader.read(node, pattern -> reports.matcher.find(pattern, line));
             invariants.read(node, line, reports.matcher).forEach(reports::broken);
-            noteFailure(line, life.size() - 1);
+            noteFailure(line, life.lines().size() - 1);
         }
 
         private boolean isFailure(String line) {
@@ -502,18 +558,35 @@ public final class NodeWatch implements AutoCloseable {
             noteFailure(line, -1);
         }
 
+        /// Whether the line is a failure also if the process keeps running. An application may quote a FATAL of its database.
+        private boolean isCertainFailure(String line) {
+            return isFailure(line)
+                    && (reports.matcher.findsAny(ownFailures, line, /* inDoubt= */ true)
+                            || RuntimeMessages.beginsWithFailure(NodeLog.shown(line))
+                            || (!isApplication
+                                    && RuntimeMessages.hasFatalLevel(NodeLog.shown(line))));
+        }
+
         private void noteFailure(String line, int index) {
-            if (!isFailure(line) || reports.isAllowed(line)) {
+            if (!isFailure(line)) {
                 return;
             }
-            report(earlier -> !earlier.excuse.equals(currentExcuse()));
             String shown = NodeLog.shown(line);
             String shape = NUMBER.matcher(shown).replaceAll("N");
-            boolean isOnlyLevel =
-                    !reports.matcher.findsAny(certainFailures, line, /* inDoubt= */ true);
-            // Mere levels must not crowd out a failure.
-            List<Pending> earlier =
-                    pending.stream().filter(it -> it.isOnlyLevel == isOnlyLevel).toList();
+            if (reports.isAllowed(line)) {
+                NodeFailed allowed =
+                        new NodeFailed(System.nanoTime(), node.name(), "", shown, List.of(), null);
+                reports.once(shape, allowed.excusedBy(Excuse.ALLOWED));
+                return;
+            }
+            List<Offer> offers = excuses.current();
+            report(earlier -> !earlier.offers.equals(offers));
+            boolean needsEnd = !isCertainFailure(line);
+            if (needsEnd && NodeLog.isContinuation(shown) && !pending.isEmpty()) {
+                return; // It is a part of the trace of the failure before it.
+            }
+            // Mere mentions must not crowd out a failure.
+            List<Pending> earlier = pending.stream().filter(it -> it.needsEnd == needsEnd).toList();
             boolean isNew =
                     earlier.isEmpty()
                             || (!NodeLog.isContinuation(shown)
@@ -521,19 +594,8 @@ public final class NodeWatch implements AutoCloseable {
                                     && earlier.stream().filter(it -> it.shape.equals(shape)).count()
                                             < MAX_ALIKE);
             if (isNew) {
-                pending.add(
-                        new Pending(
-                                shown,
-                                index,
-                                shape,
-                                currentExcuse(),
-                                isOnlyLevel,
-                                System.nanoTime()));
+                pending.add(new Pending(shown, index, shape, offers, needsEnd, System.nanoTime()));
             }
-        }
-
-        private String currentExcuse() {
-            return String.join(", ", excuses);
         }
 
         /// Reports the failures that were not followed by an end.
@@ -545,39 +607,72 @@ public final class NodeWatch implements AutoCloseable {
             for (Pending due : pending.stream().filter(isDue).toList()) {
                 pending.remove(due);
                 FailureSite site = sites().ofLine(due.index, due.line);
-                String excuse =
-                        due.isOnlyLevel && due.excuse.isEmpty() ? NodeFailed.LOG_LEVEL : due.excuse;
-                reports.once(due.shape + site.frame(), failure("", due.line, excuse, site));
+                NodeFailed failure = failure("", due.line, site);
+                reports.once(due.shape + site.frame(), excused(failure, grantForLine(due)));
             }
+        }
+
+        private Optional<Granted> grantForLine(Pending logged) {
+            if (logged.needsEnd) {
+                return Optional.of(new Granted(Excuse.KEPT_RUNNING, ""));
+            }
+            return NodeExcuses.grant(
+                    logged.offers,
+                    since ->
+                            logged.index < 0
+                                    ? FailureOutput.ofLine(List.of(logged.line), 0)
+                                    : life.outputOfLine(logged.index, since));
+        }
+
+        private Optional<Granted> grantForEnd(String exit) {
+            return NodeExcuses.grant(
+                    excuses.current(),
+                    since -> life.outputOfEnd(exit, since, this::isCertainFailure));
+        }
+
+        /// Returns the failure with its excuse, if it has one, and with the evidence for that in its reason.
+        private static NodeFailed excused(NodeFailed failure, Optional<Granted> granted) {
+            if (granted.isEmpty()) {
+                return failure;
+            }
+            String evidence = granted.get().evidence().strip();
+            String reason = failure.reason();
+            return failure.withReason(
+                            reason.contains(evidence) ? reason : reason + " (" + evidence + ")")
+                    .excusedBy(granted.get().excuse());
         }
 
         private boolean isAllowed(String exit, String reason) {
             return reports.isAllowed(exit) || (!reason.isEmpty() && reports.isAllowed(reason));
         }
 
-        /// The failures just before an end are its last words, unless they have a trace that leads elsewhere.
+        /// The failures just before an end are its last words, unless they have a trace that leads elsewhere, or
+        /// the excuse for the end does not cover them.
         private void tellEnd(String exit, String reason, boolean permitted) {
             CrashSites sites = sites();
             FailureSite site = sites.ofEnd(exit, reason, recent);
+            Optional<Granted> granted =
+                    permitted ? Optional.of(new Granted(Excuse.ALLOWED, "")) : grantForEnd(exit);
+            boolean isExcusedByFault = !permitted && granted.isPresent();
             report(earlier ->
-                    sites.hasTrace(earlier.index)
-                            && !sites.ofLine(earlier.index, earlier.line).equals(site));
+                    (sites.hasTrace(earlier.index)
+                                    && !sites.ofLine(earlier.index, earlier.line).equals(site))
+                            || (isExcusedByFault && grantForLine(earlier).isEmpty()));
             pending.clear();
-            listener.accept(failure(exit, reason, permitted ? "allowed" : currentExcuse(), site));
+            listener.accept(excused(failure(exit, reason, site), granted));
         }
 
         private CrashSites sites() {
-            return new CrashSites(life, this::isFailure);
+            return new CrashSites(life.lines(), this::isFailure);
         }
 
-        private NodeFailed failure(String exit, String reason, String excuse, FailureSite site) {
+        private NodeFailed failure(String exit, String reason, FailureSite site) {
             return new NodeFailed(
                     System.nanoTime(),
                     node.name(),
                     exit,
                     withRemarks(reason),
-                    NodeLog.around(life, reason),
-                    excuse,
+                    NodeLog.around(life.lines(), reason),
                     site.in(spec.services().of(node).name()));
         }
     }

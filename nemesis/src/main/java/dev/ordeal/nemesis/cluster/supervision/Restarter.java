@@ -57,7 +57,7 @@ public final class Restarter implements AutoCloseable {
                         "its restart failed",
                         String.valueOf(failure.getMessage()),
                         List.of(),
-                        ""));
+                        null));
         return null;
     }
 

@@ -7,6 +7,8 @@ import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.OperationId;
+import dev.ordeal.nemesis.client.ReportingClient;
+import dev.ordeal.nemesis.client.ResponseLog;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.system.NodeEvidence;
@@ -34,6 +36,7 @@ final class ClientConnectionTest {
     private final EventLoop loop = new EventLoop();
     private final Repeats repeats = new Repeats(loop, new SplittableRandom(1));
     private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile boolean hasNodeEnded;
 
     private interface Invocation {
         Completion invoke(Operation operation) throws Exception;
@@ -54,7 +57,7 @@ final class ClientConnectionTest {
     }
 
     private ClientConnection connection(Callable<Client> opener, @Nullable NodeEvidence evidence) {
-        return new ClientConnection(loop, opener, 7, evidence, repeats, 1);
+        return new ClientConnection(loop, opener, 7, evidence, repeats, nanos -> hasNodeEnded, 1);
     }
 
     private Completion call(ClientConnection connection) {
@@ -68,6 +71,32 @@ final class ClientConnectionTest {
                 timeout,
                 completion -> loop.after(0, () -> done.complete(completion)));
         return loop.runUntil(done);
+    }
+
+    private static Client answeringWithoutLength(Completion answer) {
+        return new ReportingClient() {
+            @Override
+            public Completion invoke(Operation operation, Duration timeout, ResponseLog log) {
+                log.noteUnframedValue();
+                return answer;
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    @Test
+    void anUnframedValueIsUnknownOnlyIfANodeWentDown() {
+        ClientConnection reader =
+                connection(() -> answeringWithoutLength(Completion.saw("1")), null);
+        ClientConnection writer = connection(() -> answeringWithoutLength(Completion.done()), null);
+        assertThat(call(reader)).isEqualTo(Completion.saw("1"));
+
+        hasNodeEnded = true;
+
+        assertThat(call(reader)).isInstanceOf(Completion.Unknown.class);
+        assertThat(call(writer)).isEqualTo(Completion.done());
     }
 
     @Test

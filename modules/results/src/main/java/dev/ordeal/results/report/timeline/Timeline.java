@@ -138,7 +138,9 @@ public record Timeline(
     /// @param excuse why it is no finding; empty: it is one
     public record Failure(String node, String sentence, String excuse, long atNanos) {
         private static Failure of(NemesisEvent.NodeFailed event) {
-            return new Failure(event.node(), event.sentence(), event.excuse(), event.timeNanos());
+            String words = event.excuse() == null ? "" : event.excuse().words();
+            String excuse = event.isUnchecked() ? "not checked" : words;
+            return new Failure(event.node(), event.sentence(), excuse, event.timeNanos());
         }
 
         public String words() {

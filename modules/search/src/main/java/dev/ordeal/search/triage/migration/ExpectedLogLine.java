@@ -1,5 +1,6 @@
 package dev.ordeal.search.triage.migration;
 
+import dev.ordeal.nemesis.cluster.logs.RuntimeMessages;
 import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.workloads.plan.RunRules;
@@ -7,8 +8,8 @@ import dev.ordeal.workloads.plan.Scenario;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Lets a retest find a bug whose symptom is a logged line with the level FATAL. Earlier releases took any such line for a failure, and
-/// today that level alone is none.
+/// Lets a retest find a bug whose symptom is a logged line with the level FATAL, or with a built-in pattern inside its message.
+/// Earlier releases took any such line for a failure, and today it alone is none.
 public final class ExpectedLogLine {
     private static final String LOGGED = "a node reported a failure: ";
 
@@ -21,7 +22,8 @@ public final class ExpectedLogLine {
     /// Makes the line that a symptom quotes a failure in runs of the plan. Any other symptom leaves the plan as it is.
     public static Scenario addTo(Scenario plan, String symptom) {
         if (!symptom.startsWith(LOGGED)
-                || !LogRules.pattern(LogRules.LOG_LEVEL).matcher(symptom).find()) {
+                || !LogRules.anyOf(LogRules.USUAL.failures()).matcher(symptom).find()
+                || RuntimeMessages.beginsWithFailure(symptom.substring(LOGGED.length()))) {
             return plan;
         }
         String line =

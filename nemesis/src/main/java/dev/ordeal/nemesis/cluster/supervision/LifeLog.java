@@ -1,0 +1,72 @@
+package dev.ordeal.nemesis.cluster.supervision;
+
+import dev.ordeal.checker.failure.FailureOutput;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// The lines that a node has logged since its last start, with the times at which they were read. For one thread at a time.
+final class LifeLog {
+    /// The simulation begins its own lines in a log with this, such as those about a call that it refused.
+    static final String REMARK = "ordeal: ";
+
+    /// A program that reports its failure ends within this time, or not at all. It may have much to write.
+    static final long TO_END_NANOS = 2_000_000_000L;
+
+    private final List<String> lines = new ArrayList<>();
+    private final List<Long> readNanos = new ArrayList<>();
+
+    List<String> lines() {
+        return Collections.unmodifiableList(lines);
+    }
+
+    void add(String line, long nanos) {
+        lines.add(line);
+        readNanos.add(nanos);
+    }
+
+    void removeFirst(int count) {
+        lines.subList(0, count).clear();
+        readNanos.subList(0, count).clear();
+    }
+
+    void clear() {
+        removeFirst(lines.size());
+    }
+
+    /// The lines that were read shortly before the last one, without remarks.
+    List<String> lastLines() {
+        return lines.isEmpty()
+                ? List.of()
+                : ownLines(firstSince(readNanos.getLast()), lines.size());
+    }
+
+    /// What the node wrote before its end, from a time on.
+    FailureOutput outputOfEnd(String exit, long sinceNanos, Predicate<String> isFailure) {
+        List<String> since = ownLines(firstSince(sinceNanos), lines.size());
+        return FailureOutput.ofEnd(exit, since, lastLines().size(), isFailure);
+    }
+
+    /// What the node wrote about the failure in a line, from a time on.
+    FailureOutput outputOfLine(int index, long sinceNanos) {
+        List<String> since =
+                new ArrayList<>(ownLines(Math.min(index, firstSince(sinceNanos)), index));
+        int own = since.size();
+        since.addAll(lines.subList(index, lines.size()));
+        return FailureOutput.ofLine(since, own);
+    }
+
+    /// A line is dated by the beginning of the read that found it, so it may seem a little older than it is.
+    private int firstSince(long nanos) {
+        int first = lines.size();
+        while (first > 0 && nanos - readNanos.get(first - 1) <= TO_END_NANOS) {
+            first--;
+        }
+        return first;
+    }
+
+    private List<String> ownLines(int from, int to) {
+        return lines.subList(from, to).stream().filter(line -> !line.startsWith(REMARK)).toList();
+    }
+}
