@@ -53,7 +53,7 @@ record DiskFaults(
         return workers.onEach(
                 victims,
                 victim -> {
-                    watch.of(victim).excuse(Excuse.DISK_FAILED);
+                    watch.of(victim).excuse(Excuse.DISK_FAILED, failure.name());
                     if (failure == DiskFailure.FULL) {
                         disks.fill(victim);
                     } else {
@@ -74,13 +74,14 @@ record DiskFaults(
             return workers.onEach(victims, disks::empty)
                     .thenCompose(emptied ->
                             workers.await(() -> Workers.forEach(victims, this::awaitReadyOrDead)))
-                    .thenCompose(known -> workers.onEach(victims, this::endExcuse));
+                    .thenCompose(
+                            known -> workers.onEach(victims, victim -> endExcuse(victim, failure)));
         }
         return workers.onEach(
                 victims,
                 victim -> {
                     lives.end(victim, disks::repair);
-                    endExcuse(victim);
+                    endExcuse(victim, failure);
                 });
     }
 
@@ -110,12 +111,12 @@ record DiskFaults(
         }
     }
 
-    /// The next change starts a node that its disk has ended.
-    private void endExcuse(NodeId node) {
+    /// The next change starts a node that its disk has ended. A disk may be full and fail at once, so each has its own excuse.
+    private void endExcuse(NodeId node, DiskFailure failure) {
         if (host.life(node) == Life.DEAD) {
             lives.kill(node);
         }
-        watch.of(node).noExcuse(Excuse.DISK_FAILED);
+        watch.of(node).noExcuse(Excuse.DISK_FAILED, failure.name());
     }
 
     /// Flips bits on the disks of dead nodes. At most a minority of `all` may be lost for good.
