@@ -33,7 +33,7 @@ final class ReleasedJournalsIT extends StoredProjectTests {
     void aResumedSearchOfTheApplicationKeepsItsFinding() throws Exception {
         assertThat(ordeal("explore operations --system ordeal.yaml --tries 5" + RESUME))
                 .contains("Tries: 5 ", "likes-operations-hold: bd632c0e34")
-                .doesNotContain("its experiments are repeated")
+                .contains("its experiments are repeated")
                 .endsWith("exit code 1");
     }
 

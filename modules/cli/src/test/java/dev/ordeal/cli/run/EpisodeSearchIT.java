@@ -120,6 +120,34 @@ final class EpisodeSearchIT {
                 .anyMatch(bound -> bound.startsWith("Longest fault: 90 s"));
     }
 
+    @Test
+    void aHolderIsPausedForLongerThanALeaseThatIsOnlyANumberInAStore() throws IOException {
+        assertThat(exploreTickets(1, "unfenced")).contains("VIOLATED: no ticket is lost");
+    }
+
+    @Test
+    void aFencedLeasePassesOnceItHasBeenOutlasted() throws IOException {
+        assertThat(exploreTickets(0, "fenced")).contains("First pass: 5 of 5 done");
+    }
+
+    private String exploreTickets(int exitCode, String mode) throws IOException {
+        DescribedService service = new DescribedService(directory);
+        service.write(
+                "tickets.py",
+                """
+                name: tickets
+                services:
+                  store: {start: [python3, tickets.py, store, MODE], ports: [7000]}
+                  web: {start: [python3, tickets.py, web], count: 2, ports: {client: 8000}, after: [store]}
+                operations:
+                  add: {http: "POST /{key}/{value}", refused: [423]}
+                checks:
+                  no ticket is lost: {each: add, http: "GET /{key}", where: {/: "{value}"}, wait: false}
+                """
+                        .replace("MODE", mode));
+        return service.ordeal(exitCode, EXPLORE + "--faults pause:web --tries 6");
+    }
+
     private String exploreSentinel(int exitCode, int copies) throws IOException {
         DescribedService service = new DescribedService(directory);
         service.write(

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /// Makes the episodes of one try, one for each [Experiment].
 public final class EpisodeDesigns {
@@ -42,6 +43,9 @@ public final class EpisodeDesigns {
 
     /// So many requests are spread over a fault that has no event, and that one request would hardly notice.
     private static final int SPREAD_REQUESTS = 6;
+
+    /// A probe measures no lease that is shorter.
+    private static final long FIRST_RIVAL_NANOS = 10 * SECOND;
 
     private final Scenario base;
     private final DescribedWorkload workload;
@@ -76,18 +80,20 @@ public final class EpisodeDesigns {
         operationNanos = calibration.operationNanosAt(Objects.requireNonNull(base.timing()));
     }
 
-    /// The plan with an episode for each experiment.
-    ///
-    /// @param varies false in the first pass, in which each experiment gets its most promising form
-    public Scenario plan(List<Experiment> experiments, boolean varies) {
+    /// The plan with an episode for each experiment. In the first pass, each gets its most promising form.
+    public Scenario plan(Passes.Turn turn) {
         List<Episode> episodes = new ArrayList<>();
-        for (Experiment experiment : experiments) {
+        for (Experiment experiment : turn.experiments()) {
             int number = episodes.size();
             String key =
                     profile.takesFreshKeys()
                             ? FreshKeys.key(workload, number)
                             : workload.key(1 + number % base.spec().keys());
-            episodes.add(design(experiment, key, varies));
+            Leases.Stall stall = turn.stalls().get(experiment);
+            episodes.add(
+                    stall == null
+                            ? design(experiment, key, !turn.isOfFirstPass())
+                            : prolong(design(experiment, key, false), experiment, stall));
         }
         return Survey.withEpisodes(base, FreshKeys.withFreshValues(episodes));
     }
@@ -123,6 +129,26 @@ public final class EpisodeDesigns {
                         BurstLoad.repeatableReads(workload, key).stream()
                                 .map(read -> new Request(1, read))
                                 .toList());
+    }
+
+    /// Gives an episode a rival that comes when a lease has expired. A probe has rivals at growing intervals. A stall lasts until they have
+    /// come, whereas a crashed node returns as usual.
+    private Episode prolong(Episode episode, Experiment experiment, Leases.Stall stall) {
+        long lastNanos = stall.nanos();
+        long duration = lastNanos + Math.max(lastNanos / 50, 2 * quietNanos() + SECOND);
+        List<Request> rivals =
+                LongStream.iterate(
+                                lastNanos,
+                                nanos ->
+                                        nanos == lastNanos
+                                                || (stall.isProbe() && nanos >= FIRST_RIVAL_NANOS),
+                                nanos -> nanos - nanos / 5)
+                        .sorted()
+                        .mapToObj(nanos -> request(1, experiment.second(), episode.key(), nanos))
+                        .toList();
+        return episode.withDuring(rivals)
+                .changingStrike(strike ->
+                        experiment.column().restarts() ? strike : strike.lasting(duration));
     }
 
     /// One request provokes the event. Another overtakes it, or acts when its locks and leases have expired.

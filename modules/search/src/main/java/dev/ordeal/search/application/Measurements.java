@@ -72,7 +72,7 @@ public record Measurements(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Transfers transfers,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SurveyFacts survey)
         implements Serializable {
-    private static final List<String> RESTARTS = List.of("kill", "power", "stop");
+    static final List<String> RESTARTS = List.of("kill", "power", "stop");
 
     /// A sleep or timeout of a program, and whether it ever ran out.
     public record Timer(String service, long nanos, boolean fired) implements Serializable {}
@@ -127,7 +127,7 @@ public record Measurements(
                         : null,
                 isApplication ? null : StartCost.of(plan, outcome).orElse(null),
                 ProfileReader.read(plan, outcome, episodes, run).orElse(null),
-                EpisodeResults.of(history, episodes),
+                EpisodeResults.of(plan.plan().episodes(), history, episodes),
                 plan.hasSerialEpisodes()
                         ? SerialLesson.of(plan, outcome, episodes, () -> run)
                         : null,

@@ -2,6 +2,7 @@ package dev.ordeal.search.application;
 
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Primary;
+import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.application.Experiment.Group;
 import dev.ordeal.search.application.Ranking.Rank;
@@ -9,6 +10,7 @@ import dev.ordeal.search.experiment.ExperimentList;
 import dev.ordeal.search.experiment.ListedExperiment;
 import dev.ordeal.search.experiment.ListedExperiment.Kind;
 import dev.ordeal.search.experiment.ListedExperiment.State;
+import dev.ordeal.search.strategy.Window;
 import dev.ordeal.search.trace.Role;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.workload.DescribedWorkload;
@@ -26,6 +28,9 @@ import java.util.Set;
 
 /// Hands out the [Experiment]s of a search try by try, and enters their results into the list. The first pass has each promising one once.
 /// Later passes add the others, and repeat all in other forms.
+///
+/// An experiment that could not have failed stays pending, and is repeated in a form that can: with a stall that outlasts the
+/// [lease][Leases] which kept its rival out, or on a system that has just started if other episodes may have kept it from its event.
 public final class Passes {
     /// The episodes of a try may cost this many times its start.
     public static final long STARTS_PER_TRY = 8;
@@ -33,12 +38,18 @@ public final class Passes {
     private static final int MIN_RISKY_RESTARTS = 3;
     private static final int MIN_EPISODES = 12;
     private static final int MAX_EPISODES = 100;
+    private static final int MAX_STALLS = 4;
 
     /// A rough length of the faults that are long.
     private static final long SECONDS_OF_LONG_FAULT = 40;
 
     /// The experiments of one try.
-    public record Turn(List<Experiment> experiments, boolean isOfFirstPass) {}
+    ///
+    /// @param stalls for those that are repeated because of a lease
+    public record Turn(
+            List<Experiment> experiments,
+            boolean isOfFirstPass,
+            Map<Experiment, Leases.Stall> stalls) {}
 
     /// The place of an experiment in the schedule.
     private static final class Slot {
@@ -47,6 +58,9 @@ public final class Passes {
 
         /// In how many tries that have not ended.
         int planned;
+
+        /// Whether it has missed its event although no episode came before it.
+        boolean hasMissedAtStart;
 
         Slot(String id, Rank rank) {
             this.id = id;
@@ -58,9 +72,15 @@ public final class Passes {
     private final Profile profile;
     private final Ranking ranking;
     private final Share share;
+    private final Services services;
+    private final Leases leases;
+    private final boolean choosesDurations;
     private final List<String> primaries;
     private final Set<Site> sites = new HashSet<>();
     private final Map<Experiment, Slot> all = new LinkedHashMap<>();
+
+    /// The experiments that have run, but await a stall that outlasts a lease.
+    private final Set<Experiment> uncounted = new HashSet<>();
 
     /// By service, how often the system has not recovered from its restart.
     private final Map<String, Integer> endedTries = new HashMap<>();
@@ -69,25 +89,38 @@ public final class Passes {
     private final List<Group> groups =
             new ArrayList<>(List.of(Group.OVERLAPS, Group.RESTARTS, Group.DELAYS, Group.POWER));
 
+    /// Without the waits of the stalls that outlast leases, which are the next.
     private long spentCost;
 
+    private long costOfStalls;
+
+    /// How many of those stalls are in tries that have not ended.
+    private int plannedStalls;
+
+    /// Lists the experiments of a profile.
+    ///
+    /// @param choosesDurations false if the user has said how long faults last
     public Passes(
             Profile profile,
             Calibration calibration,
             RunSpec spec,
             List<Fault> allowed,
             Share share,
+            boolean choosesDurations,
             ExperimentList list) {
         this.list = list;
         this.profile = profile;
         this.share = share;
+        this.choosesDurations = choosesDurations;
+        services = spec.services();
+        leases = new Leases(profile.points());
         primaries = calibration.primaries().stream().map(Primary::node).toList();
         ranking =
                 new Ranking(
                         profile,
                         Survey.kinds((DescribedWorkload) spec.workload()),
                         allowed,
-                        spec.services());
+                        services);
         profile.points().forEach(point -> sites.add(point.site()));
         add(ranking.all(calibration));
         list.endSurvey(Kind.FAULT);
@@ -126,7 +159,34 @@ public final class Passes {
     }
 
     private boolean awaitsFirstPass(Experiment experiment) {
-        return slot(experiment).planned == 0 && isOpen(experiment);
+        // A running probe may find the lease that has locked an experiment out.
+        boolean awaitsProbe =
+                leases.awaitsLongerStall(experiment)
+                        || (plannedStalls > 0 && needsFreshStart(experiment));
+        return slot(experiment).planned == 0
+                && isOpen(experiment)
+                && (!awaitsProbe || isDueStall(experiment));
+    }
+
+    private boolean isDueStall(Experiment experiment) {
+        return leases.findDueStall(experiment, Leases.FIRST_PROBE_NANOS).isPresent();
+    }
+
+    /// Whether it has missed its event so often that only a system which has just started is left to try.
+    private boolean needsFreshStart(Experiment experiment) {
+        ListedExperiment listed = listed(experiment);
+        return listed.state() == State.PENDING && listed.misses() >= ExperimentList.MAX_MISSES;
+    }
+
+    /// Whether a lease could keep its rival out. A rival that needs the struck node fails however long the fault lasts.
+    private boolean mayMeetLease(Experiment experiment) {
+        String service = experiment.point().service();
+        boolean needsStruckNode =
+                experiment.column() != GridFault.LATE_MESSAGE
+                        && !experiment.column().restarts()
+                        && profile.callers().containsKey(service)
+                        && services.named(service).nodes().size() == 1;
+        return choosesDurations && Leases.interruptsCall(experiment) && !needsStruckNode;
     }
 
     private boolean isOpen(Experiment experiment) {
@@ -139,15 +199,23 @@ public final class Passes {
     public Optional<Turn> takeTurn(Rng rng, long starts) {
         boolean isOfFirstPass = hasUnplannedFirstPass();
         List<Experiment> queue = new ArrayList<>(all.keySet());
-        queue.removeIf(experiment -> isOfFirstPass && !awaitsFirstPass(experiment));
+        // The varied stall of a later pass must not pass in place of one that outlasts a lease.
+        queue.removeIf(experiment ->
+                isOfFirstPass
+                        ? !awaitsFirstPass(experiment)
+                        : isOpen(experiment) && mayMeetLease(experiment));
         if (queue.isEmpty()) {
             return Optional.empty();
         }
         if (isOfFirstPass && queue.stream().anyMatch(this::isDueFailover)) {
-            queue.removeIf(experiment -> !isDueFailover(experiment));
-            queue.forEach(experiment -> slot(experiment).planned++);
-            return Optional.of(new Turn(queue, true));
+            return Optional.of(
+                    planTurn(queue.stream().filter(this::isDueFailover).toList(), true, Map.of()));
         }
+        Optional<Turn> repetition = isOfFirstPass ? takeRepetition(queue) : takeLateStalls(queue);
+        if (repetition.isPresent()) {
+            return repetition;
+        }
+        queue.removeIf(experiment -> isOfFirstPass && needsOwnTurn(experiment));
         // The longest untested choose the group, so that short nights get to all of them in turn.
         int oldest = queue.stream().mapToInt(this::lastSearch).min().orElseThrow();
         List<Experiment> due =
@@ -181,12 +249,73 @@ public final class Passes {
         queue.removeAll(
                 queue.stream().filter(this::mayEndTry).skip(restartsPerEndedTry()).toList());
         List<Experiment> taken = new ArrayList<>(queue.subList(0, affordable(queue, starts)));
-        taken.forEach(experiment -> slot(experiment).planned++);
         taken.sort(
                 Comparator.comparing(this::mayEndTry)
                         .thenComparing(Experiment::group)
                         .thenComparingInt(this::placeInTry));
-        return Optional.of(new Turn(taken, isOfFirstPass));
+        // A later pass spends no start on such an experiment, but gives it the first place.
+        taken.stream()
+                .filter(this::needsFreshStart)
+                .findFirst()
+                .ifPresent(missed -> {
+                    taken.remove(missed);
+                    taken.addFirst(missed);
+                });
+        return Optional.of(planTurn(taken, isOfFirstPass, Map.of()));
+    }
+
+    private Turn planTurn(
+            List<Experiment> experiments,
+            boolean isOfFirstPass,
+            Map<Experiment, Leases.Stall> stalls) {
+        experiments.forEach(experiment -> slot(experiment).planned++);
+        plannedStalls += stalls.size();
+        return new Turn(experiments, isOfFirstPass, stalls);
+    }
+
+    private boolean needsOwnTurn(Experiment experiment) {
+        return isDueStall(experiment) || needsFreshStart(experiment);
+    }
+
+    /// Repetitions are expensive. Long stalls wait until only leftovers remain of the first pass, and fresh starts come last.
+    private Optional<Turn> takeRepetition(List<Experiment> queue) {
+        if (!queue.stream()
+                .allMatch(experiment -> needsOwnTurn(experiment) || isLeftOver(experiment))) {
+            return Optional.empty();
+        }
+        return takeStalls(queue, Leases.FIRST_PROBE_NANOS, /* isOfFirstPass= */ true)
+                .or(() ->
+                        queue.stream().allMatch(this::needsFreshStart)
+                                ? Optional.of(planTurn(List.of(queue.getFirst()), true, Map.of()))
+                                : Optional.empty());
+    }
+
+    /// The longest probes, and the stalls that follow from them, may cost as much as all other episodes.
+    private Optional<Turn> takeLateStalls(List<Experiment> queue) {
+        return plannedStalls == 0 && spentCost >= costOfStalls + costOfWait(Leases.LAST_PROBE_NANOS)
+                ? takeStalls(queue, Leases.LAST_PROBE_NANOS, /* isOfFirstPass= */ false)
+                : Optional.empty();
+    }
+
+    /// A try has the due stalls of one column, because its checks only run at its end.
+    private Optional<Turn> takeStalls(
+            List<Experiment> queue, long probeNanos, boolean isOfFirstPass) {
+        Map<Experiment, Leases.Stall> due = new LinkedHashMap<>();
+        queue.forEach(experiment ->
+                leases.findDueStall(experiment, probeNanos)
+                        .ifPresent(stall -> due.put(experiment, stall)));
+        if (due.isEmpty()) {
+            return Optional.empty();
+        }
+        Experiment first = Collections.min(due.keySet(), Leases.PAUSES_FIRST);
+        List<Experiment> taken =
+                due.keySet().stream()
+                        .filter(other -> other.column() == first.column())
+                        // One that keeps missing needs a try of its own, too.
+                        .limit(listed(first).misses() > ExperimentList.MAX_MISSES ? 1 : MAX_STALLS)
+                        .toList();
+        due.keySet().retainAll(taken);
+        return Optional.of(planTurn(taken, isOfFirstPass, due));
     }
 
     /// The failover of a primary is the best-known way to lose data, so it gets the first try unless an earlier search has had it.
@@ -276,6 +405,10 @@ public final class Passes {
         return count;
     }
 
+    private long costOfWait(long nanos) {
+        return nanos / Window.SECOND * profile.costs().ofIdleSecond();
+    }
+
     private long cost(List<Experiment> experiments) {
         return experiments.stream().mapToLong(this::cost).sum();
     }
@@ -298,6 +431,8 @@ public final class Passes {
     /// @param hasVerdict whether the try is valid or violated
     public void learn(Turn turn, EpisodeResults results, boolean hasVerdict, boolean isViolated) {
         spentCost += profile.costs().ofStart() + cost(turn.experiments.subList(0, results.begun()));
+        plannedStalls -= turn.stalls.size();
+        turn.stalls.values().forEach(stall -> costOfStalls += costOfWait(stall.nanos()));
         if (!results.earlyEnd().isEmpty()) {
             Experiment last = turn.experiments.get(results.begun() - 1);
             if (last.column().restarts()) {
@@ -305,29 +440,91 @@ public final class Passes {
             }
         }
         for (int number = 0; number < turn.experiments.size(); number++) {
-            Slot slot = slot(turn.experiments.get(number));
-            slot.planned--;
-            if (hasVerdict && results.reached().contains(number)) {
-                list.countRun(slot.id, isViolated);
-            } else if (number < Math.max(1, results.begun())) {
-                list.countMiss(
-                        slot.id,
-                        hasVerdict
-                                ? "its episode did not reach the event"
-                                : "its try got no verdict");
+            Experiment experiment = turn.experiments.get(number);
+            slot(experiment).planned--;
+            boolean isReached = results.reached().contains(number);
+            if (isReached) {
+                learnLease(turn, experiment, results.rivalsOf(number));
             }
+            if (isReached && hasVerdict) {
+                countRun(experiment, turn.isOfFirstPass, isViolated);
+            } else if (isReached
+                    && !turn.stalls.containsKey(experiment)
+                    && leases.awaitsLongerStall(experiment)) {
+                // Its own lock may have refused all requests of the try. Its stall is still to
+                // come.
+                list.countMiss(slot(experiment).id);
+            } else if (number < Math.max(1, results.begun())) {
+                // Any other episode may have cost the try its verdict.
+                boolean isAtStart = hasVerdict ? number == 0 : turn.experiments.size() == 1;
+                countMiss(experiment, isAtStart, hasVerdict);
+            }
+        }
+        // No stall within reach lets the rivals of these in, so their short runs count.
+        List<Experiment> settled =
+                uncounted.stream().filter(other -> !leases.awaitsLongerStall(other)).toList();
+        settled.forEach(uncounted::remove);
+        settled.forEach(experiment -> list.countRun(slot(experiment).id, /* isViolated= */ false));
+    }
+
+    private void learnLease(
+            Turn turn, Experiment experiment, Optional<EpisodeResults.Rivals> rivals) {
+        Optional<Leases.Stall> stall = Optional.ofNullable(turn.stalls.get(experiment));
+        if (mayMeetLease(experiment) && (turn.isOfFirstPass || stall.isPresent())) {
+            rivals.ifPresentOrElse(
+                    measured -> leases.learn(experiment, stall, measured),
+                    () -> leases.forget(experiment));
+        }
+    }
+
+    private void countRun(Experiment experiment, boolean isOfFirstPass, boolean isViolated) {
+        if (isOfFirstPass && !isViolated && leases.awaitsLongerStall(experiment)) {
+            uncounted.add(experiment);
+            return;
+        }
+        uncounted.remove(experiment);
+        list.countRun(slot(experiment).id, isViolated);
+        if (isViolated) {
+            leases.forget(experiment);
+        }
+    }
+
+    private void countMiss(Experiment experiment, boolean isAtStart, boolean hasVerdict) {
+        Slot slot = slot(experiment);
+        slot.hasMissedAtStart |= isAtStart;
+        if (mayMeetLease(experiment) && isOpen(experiment)) {
+            leases.noteMiss(experiment);
+        }
+        if (slot.hasMissedAtStart) {
+            list.countMiss(
+                    slot.id,
+                    hasVerdict ? "its episode did not reach the event" : "its try got no verdict");
+        } else {
+            list.countMiss(slot.id);
+        }
+        if (slot.hasMissedAtStart && listed(experiment).misses() >= ExperimentList.MAX_MISSES) {
+            uncounted.remove(experiment);
+            leases.forget(experiment);
         }
     }
 
     /// What the tries with episodes have cost so far. It is an estimate, in starts of the system.
     public double spentCost() {
-        return inStarts(spentCost);
+        return inStarts(spentCost + costOfStalls);
     }
 
     /// The same for the rest of the first pass, in which each group needs a start of its own.
     public double remainingCost() {
         List<Experiment> open = all.keySet().stream().filter(this::isOpen).toList();
-        return inStarts(cost(open)) + open.stream().map(this::group).distinct().count();
+        long stalls =
+                open.stream()
+                        .flatMap(experiment ->
+                                leases.findDueStall(experiment, Leases.FIRST_PROBE_NANOS).stream())
+                        .mapToLong(stall -> costOfWait(stall.nanos()))
+                        .sum();
+        return inStarts(cost(open) + stalls)
+                + open.stream().map(this::group).distinct().count()
+                + open.stream().filter(this::needsFreshStart).count();
     }
 
     private double inStarts(long systemCalls) {

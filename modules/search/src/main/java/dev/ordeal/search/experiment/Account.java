@@ -1,6 +1,7 @@
 package dev.ordeal.search.experiment;
 
 import dev.ordeal.applicationchecks.serial.Anomaly;
+import dev.ordeal.checker.Bound;
 import dev.ordeal.search.experiment.ListedExperiment.Kind;
 import dev.ordeal.search.experiment.ListedExperiment.State;
 import java.util.Comparator;
@@ -106,6 +107,24 @@ public record Account(
                 .filter(seen -> seen.status() == status)
                 .sorted(Comparator.comparing(Sighting::anomaly, Anomaly.GRAVEST_FIRST))
                 .toList();
+    }
+
+    /// Returns the bound that the experiments leave which no form could compare.
+    public Optional<Bound> findBound() {
+        List<ListedExperiment> left =
+                experiments.stream()
+                        .filter(experiment -> experiment.state() == State.NOT_COMPARABLE)
+                        .toList();
+        return left.stream()
+                .findFirst()
+                .map(first ->
+                        Bound.Kind.NOT_COMPARABLE.saying(
+                                "%s of %s experiments could not be compared, such as one of %s: %s"
+                                        .formatted(
+                                                left.size(),
+                                                experiments.size(),
+                                                first.subject(),
+                                                first.reason())));
     }
 
     public List<String> unevaluatedChecks() {

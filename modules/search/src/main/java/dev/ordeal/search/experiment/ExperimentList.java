@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /// ```
 public final class ExperimentList {
     /// After so many attempts without a result, an experiment is not comparable.
-    private static final int MAX_MISSES = 2;
+    public static final int MAX_MISSES = 2;
 
     public final EarlierSearches earlier;
 
@@ -103,10 +103,15 @@ public final class ExperimentList {
 
     /// Takes an attempt without a result, which another attempt may still have.
     public void countMiss(String id, String why) {
-        change(id, ListedExperiment::afterMiss);
+        countMiss(id);
         if (get(id).runs() == 0 && get(id).misses() >= MAX_MISSES) {
             markNotComparable(id, why);
         }
+    }
+
+    /// Takes an attempt without a result that leaves the experiment pending, because it has a better form.
+    public void countMiss(String id) {
+        change(id, ListedExperiment::afterMiss);
     }
 
     public void markNotComparable(String id, String why) {

@@ -280,7 +280,15 @@ final class ApplicationPlanner {
         }
         if (measured.profile() != null && passes == null) {
             profile = measured.profile();
-            passes = new Passes(profile, calibration(), space.base(), faults, space.share(), list);
+            passes =
+                    new Passes(
+                            profile,
+                            calibration(),
+                            space.base(),
+                            faults,
+                            space.share(),
+                            crowds.fixed().faultNanos() == 0,
+                            list);
         }
     }
 
@@ -417,6 +425,6 @@ final class ApplicationPlanner {
                         crowds.timeScale(),
                         crowds.fixed().faultNanos(),
                         rng)
-                .plan(turn.experiments(), !turn.isOfFirstPass());
+                .plan(turn);
     }
 }

@@ -48,7 +48,7 @@ public final class Journal implements AutoCloseable {
     private static final String HEADER = "search.json";
 
     /// Each line has it, because a resumed search may append to lines of another version.
-    private static final int VERSION = 6;
+    private static final int VERSION = 7;
 
     private static final String VERSION_FIELD = "formatVersion";
 

@@ -72,6 +72,9 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                         account.anomalies(Sighting.Status.UNCONFIRMED).stream()
                                 .map(Sighting::sentence)
                                 .toList()));
+        if (summary.discoveries().isEmpty()) {
+            account.findBound().ifPresent(bound -> lines.add(bound.toLine()));
+        }
         // A grave bug may be among these, so none is left to the page.
         account.remarksOn(Topic.HIDDEN)
                 .forEach(hidden -> lines.add("Hidden, because it is " + hidden));

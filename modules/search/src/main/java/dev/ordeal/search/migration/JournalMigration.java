@@ -5,6 +5,7 @@ import static dev.ordeal.results.record.StoredJson.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.VerdictJson;
+import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.search.application.EpisodeResults;
@@ -30,6 +31,7 @@ import java.util.Optional;
 /// | 4 | the evaluated checks, and another order of the tries of an application |
 /// | 5 | each line has its version; a search with the serial check has one survey instead of two |
 /// | 6 | failed retries, and the facts of a survey |
+/// | 7 | the rivals of episodes, and tries that repeat experiments because of them |
 ///
 /// @param ownChecks the checks that the user has written, and does not ignore
 /// @param results has the records of the findings
@@ -43,8 +45,9 @@ public record JournalMigration(RunSpec spec, List<String> ownChecks, Path result
 
     /// Converts a line in place.
     public void migrate(ObjectNode line) {
-        if (line.has("formatVersion")) {
-            return; // Version 6 only added fields that a line may leave out.
+        int version = line.path("formatVersion").intValue();
+        if (version >= 7 || (version >= 5 && !hadOtherTries())) {
+            return; // Versions 6 and 7 only added fields that a line may leave out.
         }
         if (line.at("/lesson/observation") instanceof ObjectNode observation) {
             migrateTry(line, observation);
@@ -53,9 +56,9 @@ public record JournalMigration(RunSpec spec, List<String> ownChecks, Path result
         }
     }
 
-    /// Whether the search had two surveys, so that its tries had other experiments than today's.
-    private boolean hadTwoSurveys() {
-        return spec.finalChecks().serial() != null && spec.upgradeFrom() == null;
+    /// Whether the search may have had episodes, which today's planner assigns to other tries.
+    private boolean hadOtherTries() {
+        return spec.workload().name().equals(OwnLoad.OPERATIONS) && spec.upgradeFrom() == null;
     }
 
     private void migrateTry(ObjectNode line, ObjectNode observation) {
@@ -66,7 +69,7 @@ public record JournalMigration(RunSpec spec, List<String> ownChecks, Path result
         ObjectNode measured = observation.withObjectProperty("measurements");
         Trees.setDefault(measured, "episodes", EpisodeResults.NONE);
         Trees.setDefault(line, "syscalls", SyscallCounter.Counts.NONE);
-        if (!line.hasNonNull("evaluatedChecks") || hadTwoSurveys()) {
+        if (!line.hasNonNull("evaluatedChecks") || hadOtherTries()) {
             forgetPlan(line, observation, measured);
         }
         completeSerialLesson(measured.path("serial"));
@@ -99,6 +102,9 @@ public record JournalMigration(RunSpec spec, List<String> ownChecks, Path result
         if (measured.path("serial") instanceof ObjectNode serial) {
             serial.putObject("samples");
         }
+        if (line.hasNonNull("evaluatedChecks")) {
+            return;
+        }
         // A try with pairs of the serial check skipped the user's checks.
         boolean hasPassedOwnChecks =
                 observation.path("result").asText().equals("VALID")
@@ -109,10 +115,10 @@ public record JournalMigration(RunSpec spec, List<String> ownChecks, Path result
     /// Converts the anomalies of a try that was cut short, or a run that was to confirm anomalies.
     private void migrateSerialRun(ObjectNode line) {
         completeSerialLesson(line.path("lesson"));
-        if (hadTwoSurveys() && line.has("ofTry")) {
+        if (hadOtherTries() && line.has("ofTry")) {
             line.putNull("ofTry");
         }
-        if (hadTwoSurveys() && line.has("repeated")) {
+        if (hadOtherTries() && line.has("repeated")) {
             line.putObject("repeated");
         }
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.Specs;
+import dev.ordeal.search.application.EpisodeResults.Rivals;
+import dev.ordeal.search.application.Leases.Stall;
 import dev.ordeal.search.application.Passes.Turn;
 import dev.ordeal.search.experiment.EarlierSearches;
 import dev.ordeal.search.experiment.ExperimentList;
@@ -16,9 +18,12 @@ import dev.ordeal.workloads.plan.RunSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -37,6 +42,7 @@ final class PassesTest {
 
     @TempDir private Path directory;
     private final Rng rng = Rng.of(1, 1);
+    private final ExperimentList list = new ExperimentList(EarlierSearches.NONE, List.of());
 
     private static EventPoint point(String service, String event, Role role, String peer) {
         return point("buy", service, event, role, peer);
@@ -76,12 +82,12 @@ final class PassesTest {
                         name: app
                         services:
                           db: {start: [sleep, "1"], ports: [5000]}
-                          web: {start: [sleep, "1"], ports: {client: 8000}}
+                          web: {start: [sleep, "1"], count: 2, ports: {client: 8000}}
                         operations:
                           buy: {http: "POST /{key}/{value}"}
                           export: {http: "POST /exports/{key}"}
                         """);
-        RunSpec spec = Specs.ofOperations(file, 2);
+        RunSpec spec = Specs.ofOperations(file, 3);
         Profile profile =
                 new Profile(
                         points,
@@ -97,11 +103,13 @@ final class PassesTest {
                 spec,
                 Space.defaultFaults(spec),
                 share,
-                new ExperimentList(EarlierSearches.NONE, List.of()));
+                /* choosesDurations= */ true,
+                list);
     }
 
     private static EpisodeResults reaching(int episodes) {
-        return new EpisodeResults(episodes, IntStream.range(0, episodes).boxed().toList(), "");
+        return new EpisodeResults(
+                episodes, IntStream.range(0, episodes).boxed().toList(), "", List.of());
     }
 
     private List<Turn> planFirstPass(Passes passes) {
@@ -224,25 +232,123 @@ final class PassesTest {
                 .hasSize(2);
     }
 
-    @Test
-    void anEventThatIsMissedTwiceLeavesTheFirstPassUntried() throws IOException {
-        Passes passes = passes(Share.ALL);
-        for (int attempt = 0; attempt < 2; attempt++) {
-            planFirstPass(passes)
-                    .forEach(turn ->
-                            passes.learn(
-                                    turn,
-                                    new EpisodeResults(turn.experiments().size(), List.of(), ""),
-                                    true,
-                                    false));
+    /// Runs the first pass to its end, one generation after the other.
+    private List<Turn> runFirstPass(Passes passes, Function<Turn, EpisodeResults> system) {
+        List<Turn> turns = new ArrayList<>();
+        while (passes.hasUnplannedFirstPass()) {
+            for (Turn turn : planFirstPass(passes)) {
+                passes.learn(turn, system.apply(turn), true, false);
+                turns.add(turn);
+            }
         }
+        return turns;
+    }
 
-        assertThat(passes.hasUnplannedFirstPass()).isFalse();
-        assertThat(passes.experiments())
+    private static List<ListedExperiment.State> statesOfFirstPass(Passes passes) {
+        return passes.experiments().stream()
+                .map(passes::listed)
+                .filter(listed -> listed.kind() == ListedExperiment.Kind.FAULT)
+                .map(ListedExperiment::state)
+                .toList();
+    }
+
+    @Test
+    void anExperimentIsNotComparableOnlyIfItMissesItsEventOnAFreshSystemToo() throws IOException {
+        Passes passes = passes(Share.ALL);
+
+        List<Turn> turns =
+                runFirstPass(
+                        passes,
+                        turn ->
+                                new EpisodeResults(
+                                        turn.experiments().size(), List.of(), "", List.of()));
+
+        assertThat(statesOfFirstPass(passes)).containsOnly(ListedExperiment.State.NOT_COMPARABLE);
+        assertThat(turns).map(turn -> turn.experiments().getFirst().id()).containsAll(ids(turns));
+        assertThat(list.account().findBound().orElseThrow().toLine())
+                .startsWith("Bound (not-comparable): " + statesOfFirstPass(passes).size() + " of ")
+                .endsWith("its episode did not reach the event");
+    }
+
+    @Test
+    void experimentsThatLockEachOtherOutPassInTriesOfTheirOwn() throws IOException {
+        Passes passes = passes(Share.ALL);
+
+        runFirstPass(
+                passes,
+                turn -> new EpisodeResults(turn.experiments().size(), List.of(0), "", List.of()));
+
+        assertThat(statesOfFirstPass(passes)).containsOnly(ListedExperiment.State.PASSED);
+    }
+
+    /// The results on a system in which a request holds a lock at all of its calls.
+    private static EpisodeResults withLease(Turn turn, long leaseNanos) {
+        List<Rivals> rivals = new ArrayList<>();
+        for (Experiment experiment : turn.experiments()) {
+            Stall stall = turn.stalls().get(experiment);
+            boolean outlasts = stall != null && stall.nanos() >= leaseNanos;
+            rivals.add(new Rivals(rivals.size(), outlasts ? leaseNanos : Rivals.KEPT_OUT));
+        }
+        return new EpisodeResults(rivals.size(), reaching(rivals.size()).reached(), "", rivals);
+    }
+
+    private static Map<String, Stall> stalls(List<Turn> turns) {
+        return turns.stream()
+                .flatMap(turn -> turn.stalls().entrySet().stream())
+                .collect(Collectors.toMap(stall -> stall.getKey().id(), Map.Entry::getValue));
+    }
+
+    @Test
+    void oneProbeMeasuresALeaseAndTheOtherExperimentsOutlastIt() throws IOException {
+        Passes passes = passes(Share.ALL);
+        long lease = Duration.ofMinutes(10).toNanos();
+
+        Map<String, Stall> stalls = stalls(runFirstPass(passes, turn -> withLease(turn, lease)));
+
+        assertThat(stalls.remove("web|call UPDATE seats in buy|pause"))
+                .isEqualTo(new Stall(Leases.FIRST_PROBE_NANOS, true));
+        assertThat(stalls)
+                .containsKeys(
+                        "web|call COMMIT in buy|pause",
+                        "web|after call COMMIT in buy|kill",
+                        "db|reply COMMIT in buy|late message")
+                // No rival can succeed without the only database.
+                .doesNotContainKey("db|reply COMMIT in buy|partition");
+        assertThat(stalls.values()).containsOnly(new Stall(lease, false));
+        assertThat(statesOfFirstPass(passes)).containsOnly(ListedExperiment.State.PASSED);
+    }
+
+    @Test
+    void anExperimentWhoseRivalWasKeptOutIsPendingAndNoLaterPassTakesIt() throws IOException {
+        Passes passes = passes(Share.ALL);
+        planFirstPass(passes)
+                .forEach(turn -> passes.learn(turn, withLease(turn, Long.MAX_VALUE), true, false));
+        assertThat(planFirstPass(passes)).hasSize(1);
+
+        Turn later = passes.takeTurn(rng, Passes.STARTS_PER_TRY).orElseThrow();
+
+        assertThat(statesOfFirstPass(passes)).contains(ListedExperiment.State.PENDING);
+        assertThat(later.experiments())
                 .map(passes::listed)
                 .filteredOn(listed -> listed.kind() == ListedExperiment.Kind.FAULT)
-                .isNotEmpty()
-                .allMatch(listed -> listed.state() == ListedExperiment.State.NOT_COMPARABLE);
+                .allMatch(ListedExperiment::hasResult);
+    }
+
+    @Test
+    void aLockWithoutALeaseCostsOneProbeAndALongerOneInALaterPass() throws IOException {
+        Passes passes = passes(Share.ALL);
+
+        assertThat(stalls(runFirstPass(passes, turn -> withLease(turn, Long.MAX_VALUE))))
+                .hasSize(1);
+        assertThat(statesOfFirstPass(passes)).containsOnly(ListedExperiment.State.PASSED);
+
+        List<Turn> later = new ArrayList<>();
+        for (int count = 0; count < 20; count++) {
+            later.add(passes.takeTurn(rng, Passes.STARTS_PER_TRY).orElseThrow());
+            passes.learn(later.getLast(), withLease(later.getLast(), Long.MAX_VALUE), true, false);
+        }
+        assertThat(stalls(later).values())
+                .containsExactly(new Stall(Leases.LAST_PROBE_NANOS, true));
     }
 
     @Test
@@ -256,7 +362,8 @@ final class PassesTest {
                                 .takeWhile(experiment -> !experiment.point().service().equals("db"))
                                 .count();
         EpisodeResults broken =
-                new EpisodeResults(first + 1, reaching(first).reached(), "it did not recover");
+                new EpisodeResults(
+                        first + 1, reaching(first).reached(), "it did not recover", List.of());
 
         passes.learn(restarts, broken, true, false);
 

@@ -200,7 +200,7 @@ final class AccountingTest {
                             null,
                             null,
                             plans.tries() == 0 ? PROFILE : null,
-                            new EpisodeResults(episodes.size(), reached, ""),
+                            new EpisodeResults(episodes.size(), reached, "", List.of()),
                             lesson,
                             null,
                             List.of(),
@@ -499,7 +499,7 @@ final class AccountingTest {
                 List.of("bid + bid", ModelService.WRITES.getFirst()), Behaviour.LOSES_UPDATE);
         assertThat(night(1, 6).account().of(Kind.RACE)).anyMatch(ListedExperiment::hasResult);
         Path lines = directory.resolve("search-1/tries.jsonl");
-        Files.writeString(lines, Files.readString(lines).replace(",\"formatVersion\":6", ""));
+        Files.writeString(lines, Files.readString(lines).replace(",\"formatVersion\":7", ""));
 
         Account resumed = night(1, 2).account();
 

@@ -84,9 +84,9 @@ final class ReleasedFormatsTest {
         "365a9e97, my-store, true",
         "2361dd8d, likes, true",
         "e8cdd63f, likes, true",
-        "270f23da, likes, false",
+        "270f23da, likes, true",
         "270f23da, my-store, false",
-        "7f742185, likes, false",
+        "7f742185, likes, true",
         "7f742185, my-store, false"
     })
     void everyTryOfAJournalIsComplete(String release, String search, boolean arePlansUnknown)
