@@ -36,6 +36,7 @@ import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.nemesis.Closest;
 import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.nemesis.system.InvalidSystemException;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import java.io.PrintStream;
@@ -235,6 +236,7 @@ public final class Main implements BinaryOutput {
             command.usage(command.getErr());
             return ExitCode.BAD_ARGUMENTS.number();
         }
+        Secrets.KNOWN.addCommand(whole.expandedArgs());
         try {
             return new CommandLine.RunLast().execute(whole);
         } catch (Error e) {

@@ -8,8 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +26,6 @@ public final class Transcript {
 
     private final List<Entry> entries = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
-    private final Set<String> secrets = new TreeSet<>();
 
     /// Whether an operation may succeed once the services have started.
     public static boolean mayBeStarting(Completion completion) {
@@ -62,10 +59,6 @@ public final class Transcript {
 
     public void addValue(String label, @Nullable Object value) {
         add(label + " = " + JSON.valueToTree(value));
-    }
-
-    public synchronized void addSecret(String secret) {
-        secrets.add(secret);
     }
 
     private synchronized void end(
@@ -124,10 +117,5 @@ public final class Transcript {
 
     public synchronized List<Entry> entries() {
         return List.copyOf(entries);
-    }
-
-    /// The tokens and cookies that the entries contain.
-    public synchronized List<String> secrets() {
-        return List.copyOf(secrets);
     }
 }

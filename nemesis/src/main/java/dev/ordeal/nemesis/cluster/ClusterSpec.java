@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.cluster;
 
+import dev.ordeal.checker.io.SecretSink;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -43,11 +44,13 @@ public record ClusterSpec(
     /// @param allowed texts of [LogRules][dev.ordeal.nemesis.system.LogRules]: a failure of a node with one of them is to be expected
     /// @param failures texts of lines that are failures in this run, beside those of the system
     /// @param notes receives sentences for the user, such as what the cluster found left over from an earlier run; called on any thread
+    /// @param secrets receives what the steps of faults print and keep
     public record Supervision(
             Duration startTimeout,
             List<String> allowed,
             List<String> failures,
-            Consumer<String> notes) {
+            Consumer<String> notes,
+            SecretSink secrets) {
         public Supervision {
             allowed = List.copyOf(allowed);
             failures = List.copyOf(failures);
@@ -75,7 +78,7 @@ public record ClusterSpec(
                 system,
                 seed,
                 new Machines(/* clocks= */ false, /* disks= */ false, DiskKind.LENIENT),
-                new Supervision(START_TIMEOUT, List.of(), List.of(), note -> {}),
+                new Supervision(START_TIMEOUT, List.of(), List.of(), note -> {}, SecretSink.NONE),
                 /* versions= */ null);
     }
 
@@ -107,6 +110,10 @@ public record ClusterSpec(
         return supervision.notes;
     }
 
+    public SecretSink secrets() {
+        return supervision.secrets;
+    }
+
     public ClusterSpec withClocks() {
         return with(new Machines(true, disks(), diskKind()));
     }
@@ -120,19 +127,23 @@ public record ClusterSpec(
     }
 
     public ClusterSpec withStartTimeout(Duration timeout) {
-        return with(new Supervision(timeout, allowed(), failures(), notes()));
+        return with(new Supervision(timeout, allowed(), failures(), notes(), secrets()));
     }
 
     public ClusterSpec allowing(List<String> texts) {
-        return with(new Supervision(startTimeout(), texts, failures(), notes()));
+        return with(new Supervision(startTimeout(), texts, failures(), notes(), secrets()));
     }
 
     public ClusterSpec failingOn(List<String> texts) {
-        return with(new Supervision(startTimeout(), allowed(), texts, notes()));
+        return with(new Supervision(startTimeout(), allowed(), texts, notes(), secrets()));
     }
 
     public ClusterSpec withNotes(Consumer<String> reader) {
-        return with(new Supervision(startTimeout(), allowed(), failures(), reader));
+        return with(new Supervision(startTimeout(), allowed(), failures(), reader, secrets()));
+    }
+
+    public ClusterSpec withSecrets(SecretSink sink) {
+        return with(new Supervision(startTimeout(), allowed(), failures(), notes(), sink));
     }
 
     public ClusterSpec upgrading(NodeVersions both) {

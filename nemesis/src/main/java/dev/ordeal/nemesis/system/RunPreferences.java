@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.checker.io.SecretSink;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,9 @@ public interface RunPreferences {
     default Map<String, Boolean> secretNames() {
         return Map.of();
     }
+
+    /// Passes what its operations and commands send, print and keep to this sink. Called before the cluster starts.
+    default void reportSecretsTo(SecretSink secrets) {}
 
     /// The day on which its runs in virtual time start.
     default Optional<LocalDate> date() {

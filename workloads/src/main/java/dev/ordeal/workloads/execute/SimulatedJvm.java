@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Command;
 import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.virtual.agent.ChildJvm;
 import dev.ordeal.virtual.agent.Debugger;
@@ -282,6 +283,9 @@ final class SimulatedJvm implements AutoCloseable {
                 move(run, directory);
             }
             Path failure = run.resolve(InsideRun.FAILURE);
+            if (directory != null || Files.exists(failure)) {
+                RecordedSecrets.register((directory == null ? lastTry() : directory).nodes());
+            }
             if (Files.exists(failure)) {
                 String nodes = run.resolve(InsideRun.NODES).toString();
                 String moved = directory == null ? InsideRun.NODES : directory.nodes().toString();

@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Trial;
@@ -47,7 +48,7 @@ public final class TrialRun {
         List<TriedCheck> checks = new ArrayList<>(report.checks());
         UserChecks.runPrograms(plan, history)
                 .forEach(finding -> checks.add(TriedCheck.ofProgram(finding)));
-        return new Trial.Report(report.entries(), checks, report.secrets(), report.failure());
+        return new Trial.Report(report.entries(), checks, report.failure());
     }
 
     private static Trial.Report trial(
@@ -90,6 +91,7 @@ public final class TrialRun {
                 stop) {
             var unused = jvm.attempt(plan);
             Folders.move(jvm.lastTry().nodes(), nodes);
+            RecordedSecrets.register(nodes);
             Files.copy(
                     jvm.lastTry().path().resolve(HISTORY),
                     history,
@@ -100,7 +102,6 @@ public final class TrialRun {
             return new Trial.Report(
                     report.entries(),
                     report.checks(),
-                    report.secrets(),
                     report.failure().replace(jvm.lastTry().nodes().toString(), nodes.toString()));
         }
     }

@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.results.record.EncryptedLinks;
 import dev.ordeal.results.record.RecordDigests;
+import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.report.advice.ErrorWarnings;
 import dev.ordeal.virtual.world.SyscallCounter;
@@ -155,6 +156,10 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
         if (cleanStart.isNeededBy(judgement)) {
             cleanStart.addToRecord();
             judgement = new Judge().judge(record, BOUNDS);
+        }
+        // A search has new tokens in each try, and quotes only the tries that fail.
+        if (!judgement.violated().isEmpty() || cut != null) {
+            RecordedSecrets.register(directory.nodes());
         }
         History history = record.history();
 

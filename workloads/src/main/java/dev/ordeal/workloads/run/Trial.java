@@ -59,11 +59,7 @@ public final class Trial {
     /// What a trial has shown.
     ///
     /// @param failure why it ended early; empty if it did not
-    public record Report(
-            List<Transcript.Entry> entries,
-            List<TriedCheck> checks,
-            List<String> secrets,
-            String failure) {}
+    public record Report(List<Transcript.Entry> entries, List<TriedCheck> checks, String failure) {}
 
     private final Scenario plan;
     private final Workload workload;
@@ -105,7 +101,7 @@ public final class Trial {
         try (HistoryWriter writer = new HistoryWriter(history)) {
             draft.writeTo(writer);
         }
-        return new Report(transcript.entries(), List.copyOf(checks), transcript.secrets(), failure);
+        return new Report(transcript.entries(), List.copyOf(checks), failure);
     }
 
     private void sendAll() {

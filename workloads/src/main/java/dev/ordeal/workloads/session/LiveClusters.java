@@ -16,11 +16,14 @@ import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.SystemOption;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.virtual.JvmCluster;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
+import dev.ordeal.results.record.RecordedSecrets;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
@@ -34,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -49,6 +53,7 @@ public final class LiveClusters {
         if (kind.isRealTime()) {
             UserCache.markInUse();
         }
+        spec.systems().forEach(system -> RunPreferences.of(system).reportSecretsTo(spec.secrets()));
         return switch (kind) {
             case SIM ->
                     throw new IllegalArgumentException("simulated nodes do not run in real time");
@@ -90,6 +95,14 @@ public final class LiveClusters {
                         .withStartTimeout(scenario.rules().waits().startTimeout())
                         .allowing(scenario.rules().judging().allowedFailures())
                         .failingOn(scenario.rules().judging().keptLogLines());
+        // A simulation shows nothing itself: its parent process reads the secrets from the record.
+        Consumer<String> onSecret = spec.cluster().isVirtual() ? secret -> {} : Secrets.KNOWN::add;
+        wanted =
+                wanted.withSecrets(
+                        RecordedSecrets.createSink(
+                                wanted.directory(),
+                                RunPreferences.of(wanted.system()).secretNames(),
+                                onSecret));
         if (scenario.plan().upgrade().isPresent()) {
             wanted = wanted.upgrading(versions(spec, wanted.system()));
         }

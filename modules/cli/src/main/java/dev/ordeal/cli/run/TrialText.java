@@ -20,7 +20,6 @@ final class TrialText {
         this.report = report;
         this.isRaw = isRaw;
         if (!isRaw) {
-            report.secrets().forEach(Secrets.KNOWN::add);
             // A token that one line labels may be in others without its label.
             report.entries().forEach(entry -> entry.lines().forEach(Secrets.KNOWN::addLabelled));
         }

@@ -23,7 +23,7 @@ final class TrialTextTest {
                         true);
         StringWriter out = new StringWriter();
 
-        new TrialText(new Trial.Report(List.of(login), List.of(), List.of(), ""), false)
+        new TrialText(new Trial.Report(List.of(login), List.of(), ""), false)
                 .printEntries(new PrintWriter(out, true));
 
         assertThat(out.toString())

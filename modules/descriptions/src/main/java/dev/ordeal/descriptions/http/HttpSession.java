@@ -1,5 +1,6 @@
 package dev.ordeal.descriptions.http;
 
+import dev.ordeal.checker.io.SecretSink;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
@@ -32,6 +33,13 @@ public final class HttpSession implements AutoCloseable {
         public Request at(String otherPath) {
             return new Request(method, otherPath, headers, body);
         }
+
+        /// Registers the credentials that it carries.
+        public void addTo(SecretSink secrets) {
+            headers.forEach(secrets::addHeader);
+            secrets.addText(path);
+            secrets.addText(body.text());
+        }
     }
 
     /// A response. The names of its headers ignore case.
@@ -45,6 +53,13 @@ public final class HttpSession implements AutoCloseable {
             String body,
             boolean isCloseDelimited,
             String undecodable) {
+        /// Registers the credentials that it carries.
+        public void addTo(SecretSink secrets) {
+            headers.forEach(secrets::addHeader);
+            setCookies.forEach(cookie -> secrets.addHeader("Set-Cookie", cookie));
+            secrets.addText(body);
+        }
+
         /// How long a 429 or 503 asks its client to wait, at most a day; 0 if it does not say.
         public int retryAfterSeconds() {
             String typed = headers.getOrDefault("Retry-After", "");

@@ -3,7 +3,6 @@ package dev.ordeal.descriptions.operations;
 import dev.ordeal.descriptions.http.HttpSession;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Transcript;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Writes requests and responses into a transcript, as `curl -v` shows them.
@@ -12,8 +11,7 @@ record RequestLog(Transcript transcript) {
             Pattern.compile(
                     "(?i)content-(type|encoding)|location|link|retry-after|etag|www-authenticate");
 
-    /// @param isSecret by the name of a kept value
-    void add(Flow.Step step, HttpSession.Request request, Reply reply, Predicate<String> isSecret) {
+    void add(Flow.Step step, HttpSession.Request request, Reply reply) {
         transcript.add("> " + request.method() + " " + request.path());
         request.headers()
                 .forEach((name, value) -> {
@@ -21,7 +19,6 @@ record RequestLog(Transcript transcript) {
                         transcript.add("> " + name + ": " + value);
                     }
                 });
-        addSecret(request.headers().getOrDefault("Authorization", "").replaceFirst("^\\w+ ", ""));
         addBody("> ", request.body().text());
         HttpSession.Response response = reply.response();
         if (response != null) {
@@ -30,13 +27,7 @@ record RequestLog(Transcript transcript) {
                     response,
                     reply.outcome() instanceof Completion.Unknown && !step.keep().isEmpty());
         }
-        reply.kept()
-                .forEach((name, value) -> {
-                    transcript.addValue("kept " + name, value);
-                    if (isSecret.test(name) && value instanceof String secret) {
-                        addSecret(secret);
-                    }
-                });
+        reply.kept().forEach((name, value) -> transcript.addValue("kept " + name, value));
     }
 
     /// @param lacksValue whether a value to keep was not found, which may be in any header
@@ -54,7 +45,6 @@ record RequestLog(Transcript transcript) {
                 });
         for (String cookie : response.setCookies()) {
             transcript.add("< Set-Cookie: " + cookie);
-            addSecret(cookie.replaceAll("^[^=]*=|;.*", ""));
         }
         addBody("< ", response.body());
     }
@@ -67,12 +57,6 @@ record RequestLog(Transcript transcript) {
     private void addBody(String prefix, String body) {
         if (!body.isBlank()) {
             transcript.add(prefix + body.strip());
-        }
-    }
-
-    private void addSecret(String secret) {
-        if (secret.length() >= Session.MIN_SECRET_LENGTH) {
-            transcript.addSecret(secret);
         }
     }
 }

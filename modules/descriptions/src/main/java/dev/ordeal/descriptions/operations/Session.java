@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// The cookies and the log-in of one client. Its processes use it one after the other, each on its own thread.
 final class Session {
     /// Shorter values are ids or names, and would match by chance.
-    static final int MIN_SECRET_LENGTH = 8;
+    private static final int MIN_SECRET_LENGTH = 8;
 
     final int client;
     final CookieJar cookies = new CookieJar();

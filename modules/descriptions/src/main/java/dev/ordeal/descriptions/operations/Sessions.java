@@ -1,6 +1,7 @@
 package dev.ordeal.descriptions.operations;
 
 import dev.ordeal.applicationchecks.serial.SerialKeys;
+import dev.ordeal.checker.io.SecretSink;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.Transcript;
 import java.util.Collection;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Sessions {
     final SessionRules rules;
     final Consumer<Map<String, @Nullable Object>> onFlow;
+    final SecretSink secrets;
 
     /// Null unless the description is being debugged.
     final @Nullable RequestLog log;
@@ -36,7 +38,9 @@ public final class Sessions {
             SessionRules rules,
             int clients,
             Consumer<Map<String, @Nullable Object>> onFlow,
+            SecretSink secrets,
             @Nullable Transcript transcript) {
+        this.secrets = secrets;
         this.log = transcript == null ? null : new RequestLog(transcript);
         this.rules = rules;
         this.clients = clients;

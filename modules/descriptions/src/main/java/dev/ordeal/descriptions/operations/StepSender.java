@@ -130,15 +130,32 @@ record StepSender(
             if (isElsewhere) {
                 connection.close();
             }
+            registerSecrets(outgoing.request, reply);
             if (sessions.log != null) {
-                sessions.log.add(
-                        sending.step,
-                        outgoing.request,
-                        reply,
-                        name -> isLogin || sessions.rules.sessionValues().contains(name));
+                sessions.log.add(sending.step, outgoing.request, reply);
             }
             return reply;
         };
+    }
+
+    /// Other operations keep the ids of what they create, which look as random as a token does.
+    private void registerSecrets(HttpSession.Request request, Reply reply) {
+        request.addTo(sessions.secrets);
+        HttpSession.Response response = reply.response();
+        if (response != null) {
+            response.addTo(sessions.secrets);
+        }
+        reply.kept()
+                .forEach((name, value) -> {
+                    if (!(value instanceof String text)) {
+                        return;
+                    }
+                    if (isLogin || sessions.rules.sessionValues().contains(name)) {
+                        sessions.secrets.addKept(name, text);
+                    } else {
+                        sessions.secrets.addVariable(name, text);
+                    }
+                });
     }
 
     private Supplier<Reply> write(HttpSession connection, Sending sending, Outgoing outgoing) {

@@ -40,6 +40,7 @@ record ChoreRequest(
         return request.sendAndRequireSuccess(
                         tls.endpoint(port, node.address(port)),
                         text -> Objects.requireNonNull(templates.get(text)).fill(seen),
+                        commands.secrets(),
                         timeout)
                 .body();
     }

@@ -227,6 +227,7 @@ final class FaultReader {
                             request.sendAndRequireSuccess(
                                     tls.endpoint(port, scope.outside(scope.node()).address(port)),
                                     text -> filled.getOrDefault(text, text),
+                                    commands.secrets(),
                                     scope.timeout());
                     keepValues(keep, response.body(), scope);
                     return "status " + response.status();

@@ -38,7 +38,7 @@ sealed interface FormationStep {
                     words -> new Command(reader.command(step, "command", words, true), commands));
         }
         step.refuse("command", "http and command cannot be combined: list them under steps");
-        return Optional.of(Request.read(step, http.get().strip(), reader));
+        return Optional.of(Request.read(step, http.get().strip(), reader, commands));
     }
 
     /// The same placement, in which `{peers:…}` lists only the nodes that have been started.
@@ -79,13 +79,18 @@ sealed interface FormationStep {
     /// Goes to the client port of the leader.
     ///
     /// @param templates for the path and for each text in the headers and the body
-    record Request(NodeRequest request, TlsSection tls, Map<String, Template> templates)
+    record Request(
+            NodeRequest request,
+            TlsSection tls,
+            Map<String, Template> templates,
+            UserCommands commands)
             implements FormationStep {
 
         /// These say that the request itself is wrong, so repeating it would not help.
         private static final List<Integer> MISTAKES = List.of(401, 404, 405, 415, 422);
 
-        private static Request read(Section step, String typed, ServiceReader reader) {
+        private static Request read(
+                Section step, String typed, ServiceReader reader, UserCommands commands) {
             Map<String, Template> templates = new HashMap<>();
             NodeRequest request =
                     NodeRequest.read(
@@ -93,7 +98,7 @@ sealed interface FormationStep {
                             typed,
                             (key, text) ->
                                     templates.put(text, reader.template(step, key, text, true)));
-            return new Request(request, reader.tls, templates);
+            return new Request(request, reader.tls, templates, commands);
         }
 
         @Override
@@ -106,7 +111,11 @@ sealed interface FormationStep {
                                     .fill(place, cluster.inside(leader));
             Address address = cluster.outside(leader).address(TestedSystem.CLIENT);
             HttpSession.Response response =
-                    request.send(tls.endpoint(TestedSystem.CLIENT, address), fill, TIMEOUT);
+                    request.send(
+                            tls.endpoint(TestedSystem.CLIENT, address),
+                            fill,
+                            commands.secrets(),
+                            TIMEOUT);
             if (request.ok().of(response).isPresent()) {
                 return;
             }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.ordeal.checker.io.SecretSink;
 import dev.ordeal.descriptions.http.Endpoint;
 import dev.ordeal.descriptions.http.HttpSession;
 import dev.ordeal.descriptions.http.Payload;
@@ -72,17 +73,24 @@ record NodeRequest(
     /// Sends it once, and returns the response, whatever its status is.
     ///
     /// @param fill replaces the placeholders of a text
-    HttpSession.Response send(Endpoint to, UnaryOperator<String> fill, Duration timeout)
+    HttpSession.Response send(
+            Endpoint to, UnaryOperator<String> fill, SecretSink secrets, Duration timeout)
             throws IOException {
+        HttpSession.Request request = request(fill);
+        request.addTo(secrets);
         try (HttpSession session = new HttpSession(to)) {
-            return session.send(request(fill), System.nanoTime() + timeout.toNanos());
+            HttpSession.Response response =
+                    session.send(request, System.nanoTime() + timeout.toNanos());
+            response.addTo(secrets);
+            return response;
         }
     }
 
     /// Sends it once, and throws if the response is not [#ok].
     HttpSession.Response sendAndRequireSuccess(
-            Endpoint to, UnaryOperator<String> fill, Duration timeout) throws IOException {
-        HttpSession.Response response = send(to, fill, timeout);
+            Endpoint to, UnaryOperator<String> fill, SecretSink secrets, Duration timeout)
+            throws IOException {
+        HttpSession.Response response = send(to, fill, secrets, timeout);
         if (ok.of(response).isEmpty()) {
             throw new IOException(
                     "the answer was " + HttpCall.quoted(response.status(), response.body()));

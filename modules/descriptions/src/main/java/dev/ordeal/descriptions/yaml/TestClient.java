@@ -54,13 +54,12 @@ record TestClient(Tests tests, UserCommands commands, Placement node) implements
         tests.environment.forEach((name, template) -> environment.put(name, template.fill(seen)));
         Shell shell = commands.clientShell();
         Shell.Job job = new Shell.Job(command, commands.withExported(environment), commands.here);
-        return completion(
-                operation,
-                value,
-                command,
+        Shell.Exit exit =
                 tests.staysAlive(operation.f())
                         ? shell.runKeptAlive(job, tests.timeout)
-                        : shell.run(job, tests.timeout));
+                        : shell.run(job, tests.timeout);
+        commands.registerSecrets(job, exit);
+        return completion(operation, value, command, exit);
     }
 
     private Completion completion(

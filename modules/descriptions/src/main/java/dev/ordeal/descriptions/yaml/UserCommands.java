@@ -1,5 +1,6 @@
 package dev.ordeal.descriptions.yaml;
 
+import dev.ordeal.checker.io.SecretSink;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.LocalShell;
 import dev.ordeal.nemesis.system.Placement;
@@ -20,6 +21,7 @@ final class UserCommands {
     final Settings settings;
     private volatile @Nullable Shells shells;
     private volatile Map<String, String> exported = Map.of();
+    private volatile SecretSink secrets = SecretSink.NONE;
 
     UserCommands(Path here, Settings settings) {
         this.settings = settings;
@@ -28,6 +30,15 @@ final class UserCommands {
 
     void runIn(Shells cluster) {
         shells = cluster;
+    }
+
+    void reportSecretsTo(SecretSink sink) {
+        secrets = sink;
+    }
+
+    /// Receives what the commands and the requests of the description send, print and keep.
+    SecretSink secrets() {
+        return secrets;
     }
 
     /// Gives these variables to all commands outside containers.
@@ -56,18 +67,31 @@ final class UserCommands {
     }
 
     Shell.Exit inShell(Shell shell, List<String> command, Duration limit) throws IOException {
-        return shell.run(new Shell.Job(command, exported, here), limit);
+        return run(shell, new Shell.Job(command, exported, here), limit);
     }
 
     Shell.Exit inContainer(NodeId node, List<String> command, Duration limit) throws IOException {
-        return Objects.requireNonNull(shells)
-                .exec(node)
-                .run(new Shell.Job(command, Map.of(), here), limit);
+        return run(
+                Objects.requireNonNull(shells).exec(node),
+                new Shell.Job(command, Map.of(), here),
+                limit);
     }
 
     Shell.Exit asClient(List<String> command, Map<String, String> environment, Duration limit)
             throws IOException {
-        return clientShell().run(new Shell.Job(command, withExported(environment), here), limit);
+        return run(clientShell(), new Shell.Job(command, withExported(environment), here), limit);
+    }
+
+    private Shell.Exit run(Shell shell, Shell.Job job, Duration limit) throws IOException {
+        Shell.Exit exit = shell.run(job, limit);
+        registerSecrets(job, exit);
+        return exit;
+    }
+
+    void registerSecrets(Shell.Job job, Shell.Exit exit) {
+        secrets.addCommand(job.command());
+        secrets.addText(exit.output());
+        secrets.addText(exit.errors());
     }
 
     Shell clientShell() {

@@ -3,6 +3,7 @@ package dev.ordeal.descriptions.yaml;
 import dev.ordeal.applicationchecks.declared.RequestTemplates;
 import dev.ordeal.applicationchecks.serial.RowsRead;
 import dev.ordeal.applicationchecks.serial.SerialCheck;
+import dev.ordeal.checker.io.SecretSink;
 import dev.ordeal.descriptions.DescribedSystem;
 import dev.ordeal.descriptions.fetch.Commands;
 import dev.ordeal.descriptions.operations.DescribedOperation;
@@ -254,6 +255,11 @@ class YamlSystem extends DescribedSystem
     }
 
     @Override
+    public void reportSecretsTo(SecretSink secrets) {
+        description.commands.reportSecretsTo(secrets);
+    }
+
+    @Override
     public Map<String, Boolean> secretNames() {
         return description.run.secrets();
     }
@@ -484,7 +490,12 @@ class YamlSystem extends DescribedSystem
             int clients, Consumer<Map<String, @Nullable Object>> onFlow) {
         Operations operations = description.load.operations;
         return operations.needsSessions() || transcript != null
-                ? new Sessions(operations.sessionRules(), clients, onFlow, transcript)
+                ? new Sessions(
+                        operations.sessionRules(),
+                        clients,
+                        onFlow,
+                        description.commands.secrets(),
+                        transcript)
                 : null;
     }
 

@@ -135,6 +135,10 @@ final class CredentialPlaces {
                     "session_id",
                     "cookie");
 
+    /// With the [#DOUBTFUL_HINTS], these select the requests and outputs that are searched for credentials.
+    static final List<String> TRAFFIC_HINTS =
+            List.of("@", "auth", "bearer", "session", "key=", "sig=", "signature=");
+
     /// These are also found in prose, in SQL and in the keys of a store, so the value decides.
     static final List<Pattern> DOUBTFUL_PLACES =
             Stream.of(

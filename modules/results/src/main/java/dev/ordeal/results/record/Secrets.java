@@ -9,22 +9,26 @@ import static dev.ordeal.results.record.CredentialPlaces.PASSWORD;
 import static dev.ordeal.results.record.CredentialPlaces.PASSWORD_PLACES;
 import static dev.ordeal.results.record.CredentialPlaces.TOKEN;
 import static dev.ordeal.results.record.CredentialPlaces.TOKEN_PLACE;
+import static dev.ordeal.results.record.CredentialPlaces.TRAFFIC_HINTS;
 import static dev.ordeal.results.record.KnownValues.MIN_DISTINCTIVE;
 import static dev.ordeal.results.record.KnownValues.MIN_UNMISTAKABLE;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.ordeal.checker.io.SecretSink;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -33,7 +37,7 @@ import java.util.stream.Stream;
 
 /// Masks passwords and tokens. A distinctive value is masked wherever it appears. A short or ordinary one is masked only where its place
 /// shows it to be a credential, so that the password `box` leaves the table `box_order` and the user `box` alone.
-public final class Secrets {
+public final class Secrets implements SecretSink {
     /// Those that this process has come across. The terminal, pages and JUnit XML mask them on the way out, so that no command can forget to.
     public static final Secrets KNOWN = new Secrets();
 
@@ -93,6 +97,20 @@ public final class Secrets {
             Pattern.compile(
                     "[A-Z]?[a-z]{1,13}([A-Z][a-z]{2,12}){0,3}[.:!?]?|[A-Z_]{1,20}|[^A-Za-z]{0,11}|[a-z]+://.*");
 
+    /// What is kept under such a name identifies something, and reports need it.
+    private static final Pattern ID_NAME =
+            Pattern.compile(
+                    "(?i:(^|[_-])(id|uuid|name|member|node|leader|address|url|path|file|version))$|[a-z]Id$");
+
+    /// Shorter cookies and kept values are mostly preferences and names, which would match by chance.
+    private static final int MIN_OPAQUE = 8;
+
+    /// So much of a body or an output is searched for secrets. Reports quote less than that.
+    private static final int MAX_SEARCHED = 16_384;
+
+    /// A cookie of this length is a secret, whatever it looks like.
+    private static final int MIN_SESSION_COOKIE = 16;
+
     private static final int MIN_KEY_IN_PATH = 20;
     private static final int MAX_LABEL = 100;
 
@@ -122,6 +140,20 @@ public final class Secrets {
 
     private long cachedCharacters;
 
+    private final int maxValues;
+    private final Consumer<String> onNewValue;
+
+    public Secrets() {
+        this(Integer.MAX_VALUE, value -> {});
+    }
+
+    /// @param maxValues further secrets are masked only where they are labelled
+    /// @param onNewValue gets each secret once, when it is added
+    Secrets(int maxValues, Consumer<String> onNewValue) {
+        this.maxValues = maxValues;
+        this.onNewValue = onNewValue;
+    }
+
     /// Overrides the guess for variables, fields, parameters and headers with this name. Call it before their values are added.
     public synchronized void declare(String name, boolean isSecret) {
         Boolean earlier = declared.put(name.toLowerCase(Locale.ROOT), isSecret);
@@ -134,6 +166,7 @@ public final class Secrets {
     }
 
     /// Adds the value of a variable or setting if its name says that it is secret, and otherwise the credentials in it, as in a URL.
+    @Override
     public synchronized void addVariable(String name, String value) {
         Boolean isSecret = declared.get(name.toLowerCase(Locale.ROOT));
         if (isSecret != null) {
@@ -152,6 +185,57 @@ public final class Secrets {
             addLabelled(value);
             addKeysInPaths(name, value);
         }
+    }
+
+    @Override
+    public synchronized void addKept(String name, String value) {
+        addVariable(name, value);
+        if (!isDeclared(name) && !ID_NAME.matcher(name).find() && isOpaque(value)) {
+            add(value);
+        }
+    }
+
+    @Override
+    public synchronized void addHeader(String name, String value) {
+        if (isDeclared(name)) {
+            addVariable(name, value);
+        } else {
+            HeaderCredentials.find(name, value).forEach(this::add);
+            HeaderCredentials.findCookies(name, value).forEach(this::addCookie);
+        }
+    }
+
+    private void addCookie(String name, String value) {
+        if (!isDeclared(name) && (isOpaque(value) || value.length() >= MIN_SESSION_COOKIE)) {
+            add(value);
+        } else {
+            addVariable(name, value);
+        }
+    }
+
+    /// Every request of a run comes here, so it searches only the texts that have the name of a credential.
+    @Override
+    public synchronized void addText(String text) {
+        String start = text.substring(0, Math.min(text.length(), MAX_SEARCHED));
+        String lowerCase = start.toLowerCase(Locale.ROOT);
+        if (Stream.of(DOUBTFUL_HINTS, TRAFFIC_HINTS, declared.keySet())
+                .flatMap(Collection::stream)
+                .anyMatch(lowerCase::contains)) {
+            addLabelled(start);
+        }
+    }
+
+    private boolean isDeclared(String name) {
+        return declared.containsKey(name.toLowerCase(Locale.ROOT));
+    }
+
+    /// Whether it may be a token: one word, with a part that is neither a plain word nor a number.
+    private static boolean isOpaque(String value) {
+        return value.length() >= MIN_OPAQUE
+                && value.chars().noneMatch(Character::isWhitespace)
+                && Stream.of(value.split("[^A-Za-z0-9]+"))
+                        .anyMatch(part ->
+                                !part.matches("[A-Z]?[a-z]{0,16}\\d{0,2}|\\d+|[A-Z]{1,10}"));
     }
 
     private static boolean isSecret(String name, String value) {
@@ -211,7 +295,8 @@ public final class Secrets {
     }
 
     public synchronized void add(String value) {
-        if (values.add(value)) {
+        if (values.size() < maxValues && values.add(value)) {
+            onNewValue.accept(value);
             clearCache();
             if (isDistinctive(value)) {
                 maskEverywhere(value);

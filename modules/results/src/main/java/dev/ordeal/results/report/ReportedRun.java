@@ -18,6 +18,7 @@ import dev.ordeal.results.record.RecordedDisks;
 import dev.ordeal.results.record.RecordedExchanges;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RecordedMessages;
+import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
@@ -134,6 +135,7 @@ public final class ReportedRun {
             History history,
             List<NodeStreams> nodes,
             Judgement judgement) {
+        RecordedSecrets.register(directory.nodes());
         RecordedExchanges.credentials(directory).forEach(Secrets.KNOWN::add);
         Traces traces =
                 judgement.violated().isEmpty()

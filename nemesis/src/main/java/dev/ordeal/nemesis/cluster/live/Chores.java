@@ -47,11 +47,24 @@ final class Chores {
     /// Long output keeps its beginning and its end.
     static String oneLine(String output) {
         String line = output.strip().replaceAll("\\s+", " ");
-        return line.codePointCount(0, line.length()) <= MAX_OUTPUT
-                ? line
-                : line.substring(0, line.offsetByCodePoints(0, MAX_OUTPUT / 2))
-                        + " … "
-                        + line.substring(line.offsetByCodePoints(line.length(), -MAX_OUTPUT / 2));
+        if (line.codePointCount(0, line.length()) <= MAX_OUTPUT) {
+            return line;
+        }
+        // A part of a secret could not be masked, so the words at the cuts are left out.
+        int headEnd = line.offsetByCodePoints(0, MAX_OUTPUT / 2);
+        while (headEnd > 0 && isWithinWord(line, headEnd)) {
+            headEnd--;
+        }
+        int tailStart = line.offsetByCodePoints(line.length(), -MAX_OUTPUT / 2);
+        while (tailStart < line.length() && isWithinWord(line, tailStart)) {
+            tailStart++;
+        }
+        return line.substring(0, headEnd).strip() + " … " + line.substring(tailStart).strip();
+    }
+
+    /// Whether the characters on both sides of an index may belong to one token.
+    private static boolean isWithinWord(String line, int index) {
+        return line.substring(index - 1, index + 1).matches("[\\w+/=.~-]{2}");
     }
 
     /// A chore is effective if it succeeds, and leaves nothing to lift.

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.checker.failure.Excuse;
+import dev.ordeal.checker.io.SecretSink;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
@@ -306,13 +307,13 @@ final class StepRun {
                                                         : ": " + Chores.oneLine(output))));
     }
 
-    private static String runWithRetries(FaultStep step, FaultStep.Run run, StepScope scope)
+    private String runWithRetries(FaultStep step, FaultStep.Run run, StepScope scope)
             throws IOException, InterruptedException {
         long deadline = System.nanoTime() + step.retry().toNanos();
         // The first attempt alone may take all that time.
         for (boolean mustRepeat = step.retry().isPositive(); ; mustRepeat = false) {
             try {
-                return run.work().run(scope);
+                return runOnce(run, scope);
             } catch (InterruptedException | ClusterException e) {
                 throw e;
             } catch (Exception | AssertionError e) {
@@ -321,6 +322,18 @@ final class StepRun {
                 }
             }
             Thread.sleep(RETRY_INTERVAL);
+        }
+    }
+
+    /// Registers the secrets that an attempt prints or keeps, before anything can quote them.
+    private String runOnce(FaultStep.Run run, StepScope scope) throws Exception {
+        SecretSink secrets = tools.spec.secrets();
+        try {
+            String output = run.work().run(scope);
+            secrets.addText(output);
+            return output;
+        } finally {
+            kept.forEach(secrets::addKept);
         }
     }
 

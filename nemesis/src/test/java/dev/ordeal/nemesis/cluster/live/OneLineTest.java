@@ -1,0 +1,13 @@
+package dev.ordeal.nemesis.cluster.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+final class OneLineTest {
+    @Test
+    void aLongOutputKeepsNoPartOfAToken() {
+        assertThat(Chores.oneLine("rejected\n\"" + "eyJh.b-3_".repeat(500) + "\" twice"))
+                .isEqualTo("rejected \" … \" twice");
+    }
+}
