@@ -520,6 +520,7 @@ final class DockerHost extends PublishedHost<String> {
         });
         return HostConfig.newHostConfig()
                 .withBinds(binds)
+                .withDns(ClosedBridge.DNS)
                 .withExtraHosts(hosts.toArray(String[]::new));
     }
 

@@ -1,5 +1,8 @@
 package dev.ordeal.nemesis.docker;
 
+import java.util.function.Supplier;
+import java.util.TreeMap;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateNetworkCmd;
 import com.github.dockerjava.api.exception.DockerException;
@@ -10,27 +13,53 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
 /// The ids of the two networks of a run. On `peers`, which is isolated, a node keeps its address. Through `clients` its ports
-/// are published on 127.0.0.1, which an isolated network cannot do.
+/// are published on 127.0.0.1, which an isolated network cannot do. Neither has [a way out][ClosedBridge].
 ///
 /// Nodes can reach each other on both, so faults cut both. The option `enable_icc=false` would prevent that on `clients`,
 /// but it needs a kernel module that a rootless engine cannot load.
 ///
 /// @param subnet the beginning of each address on `peers`
 record RunNetworks(String peers, String subnet, String clients) {
-    /// The networks are 198.18.x.0/24, which are reserved for benchmarks (RFC 2544).
-    private static final String SUBNETS = "198.18.";
+    /// The networks are 198.18.x.0/24 and 198.19.x.0/24, which are reserved for benchmarks (RFC 2544).
+    private static final String PEER_SUBNETS = "198.18.";
+
+    private static final String CLIENT_SUBNETS = "198.19.";
+
+    /// The end of an address that no container gets.
+    private static final int UNUSED_HOST = 254;
 
     private static final int SUBNET_ATTEMPTS = 20;
     private static final int FIRST_HOST = 11;
 
+    /// @param subnet the beginning of each of its addresses
+    private record Created(String id, String subnet) {}
+
+    /// A subnet with auxiliary addresses, which the model of docker-java lacks.
+    private static final class Pool extends Ipam.Config {
+        private static final long serialVersionUID = 1;
+
+        @JsonProperty("AuxiliaryAddresses")
+        final TreeMap<String, String> auxiliaryAddresses = new TreeMap<>();
+    }
+
     static RunNetworks create(DockerClient docker, Map<String, String> labels) {
         try {
-            Map<String, String> noWayOut =
-                    Map.of("com.docker.network.bridge.enable_ip_masquerade", "false");
-            return withPeers(
-                    docker,
-                    labels,
-                    network(docker.createNetworkCmd().withOptions(noWayOut), labels));
+            boolean keepsRoute =
+                    ClosedBridge.needsDefaultRoute(
+                            String.valueOf(docker.infoCmd().exec().getOperatingSystem()));
+            Created clients =
+                    createWithFreeSubnet(
+                            () -> docker.createNetworkCmd().withOptions(ClosedBridge.OPTIONS),
+                            CLIENT_SUBNETS,
+                            keepsRoute,
+                            labels);
+            Created peers =
+                    createWithFreeSubnet(
+                            () -> docker.createNetworkCmd().withInternal(true),
+                            PEER_SUBNETS,
+                            keepsRoute,
+                            labels);
+            return new RunNetworks(peers.id, peers.subnet, clients.id);
         } catch (DockerException e) {
             String reason = EngineCalls.describe(e);
             String advice =
@@ -42,19 +71,23 @@ record RunNetworks(String peers, String subnet, String clients) {
         }
     }
 
-    /// Makes the network of peers, with a subnet that no other one has.
-    private static RunNetworks withPeers(
-            DockerClient docker, Map<String, String> labels, String clients) {
+    /// Creates a network with a subnet that no other one has.
+    ///
+    /// @param keepsRoute whether its containers get the real default route
+    private static Created createWithFreeSubnet(
+            Supplier<CreateNetworkCmd> command,
+            String subnets,
+            boolean keepsRoute,
+            Map<String, String> labels) {
         for (int attempt = 1; ; attempt++) {
-            String subnet = SUBNETS + ThreadLocalRandom.current().nextInt(256) + ".";
-            Ipam ipam = new Ipam().withConfig(new Ipam.Config().withSubnet(subnet + "0/24"));
+            String subnet = subnets + ThreadLocalRandom.current().nextInt(256) + ".";
+            Pool pool = new Pool();
+            if (!keepsRoute) {
+                pool.auxiliaryAddresses.put(ClosedBridge.IPV4_GATEWAY, subnet + UNUSED_HOST);
+            }
+            Ipam ipam = new Ipam().withConfig(pool.withSubnet(subnet + "0/24"));
             try {
-                return new RunNetworks(
-                        network(
-                                docker.createNetworkCmd().withInternal(true).withIpam(ipam),
-                                labels),
-                        subnet,
-                        clients);
+                return new Created(network(command.get().withIpam(ipam), labels), subnet);
             } catch (DockerException e) {
                 if (!isSubnetTaken(e) || attempt == SUBNET_ATTEMPTS) {
                     throw e;

@@ -24,6 +24,11 @@ public interface RunPreferences {
     /// Passes what its operations and commands send, print and keep to this sink. Called before the cluster starts.
     default void reportSecretsTo(SecretSink secrets) {}
 
+    /// A sentence about a default that may have kept the nodes from starting, for the message of such a failure.
+    default Optional<String> startAdvice() {
+        return Optional.empty();
+    }
+
     /// The day on which its runs in virtual time start.
     default Optional<LocalDate> date() {
         return Optional.empty();

@@ -116,7 +116,11 @@ record RealExecutor(Cancellation cancellation) implements Executor {
         try (interrupt) {
             long originNanos = loop.runUntil(runner.prepareImages());
             session.writeFacts(originNanos);
-            loop.runUntil(runner.start());
+            try {
+                loop.runUntil(runner.start());
+            } catch (RuntimeException e) {
+                throw session.explainFailedStart(e);
+            }
             runner.noteOnOldData().ifPresent(session::note);
             if (session.options().setup().choosesRate()
                     && RunDefaults.fitsLoadToMachine(session.plan().spec())) {

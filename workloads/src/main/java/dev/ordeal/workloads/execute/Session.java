@@ -242,6 +242,12 @@ public final class Session {
         return options.setup().clusters().create(scenario.spec().cluster(), spec, loop);
     }
 
+    /// Adds the system's advice to the failure of its start.
+    RuntimeException explainFailedStart(RuntimeException failure) {
+        TestedSystem started = system;
+        return started == null ? failure : StartAdvice.addTo(failure, started);
+    }
+
     /// Returns what the start is waiting for besides the nodes, for the progress line.
     private Optional<String> describeWait() {
         TestedSystem started = system;

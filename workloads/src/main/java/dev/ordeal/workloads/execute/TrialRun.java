@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.execute;
 
+import dev.ordeal.nemesis.client.Transcript;
 import static dev.ordeal.checker.io.Json.JSON;
 
 import dev.ordeal.nemesis.cluster.Cluster;
@@ -72,7 +73,14 @@ public final class TrialRun {
         Cancellation.Registration stop = cancellation.onCancel(() -> loop.after(0, interrupt));
         try (stop;
                 Cluster cluster = LiveClusters.create(plan.spec().cluster(), spec, loop)) {
-            return new Trial(plan, cluster, loop).run(history);
+            Trial.Report report = new Trial(plan, cluster, loop).run(history);
+            boolean hasStarted = report.entries().stream().anyMatch(Transcript.Entry::isAnswered);
+            return hasStarted || report.failure().isEmpty()
+                    ? report
+                    : new Trial.Report(
+                            report.entries(),
+                            report.checks(),
+                            StartAdvice.addTo(report.failure(), spec.system()));
         }
     }
 

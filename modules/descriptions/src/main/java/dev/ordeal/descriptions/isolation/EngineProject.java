@@ -1,5 +1,8 @@
 package dev.ordeal.descriptions.isolation;
 
+import dev.ordeal.nemesis.docker.ClosedBridge;
+import java.util.stream.Stream;
+import java.util.concurrent.ThreadLocalRandom;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.descriptions.compose.ProjectFiles;
 import dev.ordeal.descriptions.fetch.Commands;
@@ -111,6 +114,9 @@ public final class EngineProject {
                                         directory,
                                         CONFIG_LIMIT)));
         requireLeftOutServices(project);
+        if (isClosed()) {
+            ClosedNetworks.leaveDefaultBridge(project);
+        }
         project.retainServices(profiles(), request.without);
         removeOrphans(notes);
 
@@ -122,8 +128,12 @@ public final class EngineProject {
         isolation.retagImages(DockerCommand::hasImage);
         shared.throwIfRefused();
         HostPorts.isolate(project, shared, request.programs);
-        if (project.root().path("networks").findValue("subnet") != null) {
-            Subnets.isolate(project, usedSubnets(), notes);
+        List<String> used = usedSubnets();
+        Subnets.isolate(project, used, notes);
+        if (isClosed()) {
+            String system = DockerCommand.run("info", "--format", "{{.OperatingSystem}}");
+            new ClosedNetworks(project, used, ThreadLocalRandom.current())
+                    .close(ClosedBridge.needsDefaultRoute(system));
         }
         announce(project, mounts, notes);
 
@@ -147,6 +157,21 @@ public final class EngineProject {
                             .formatted(request.files.getFirst(), e.lastWords()),
                     e);
         }
+    }
+
+    private boolean isClosed() {
+        return !request.share.contains(ClosedNetworks.SHARE);
+    }
+
+    /// What to change if the services do not start because they need the network; empty if they have it, or were never started.
+    public Optional<String> startAdvice() {
+        String share =
+                Stream.concat(request.share.stream(), Stream.of(ClosedNetworks.SHARE))
+                        .collect(Collectors.joining(", "));
+        return Optional.of(
+                        "the services have no way out of their networks. If they need one to start, add  share: [%s]  under compose"
+                                .formatted(share))
+                .filter(advice -> isClosed() && watchdog != null);
     }
 
     /// What a container of the started project mounts.
@@ -219,9 +244,11 @@ public final class EngineProject {
     }
 
     private void announce(ProjectModel project, BindMounts mounts, Consumer<String> notes) {
+        String services = String.join(", ", project.services().keySet());
         notes.accept(
-                "warning: these services start on your Docker engine, and reach the real network with the keys in .env and in their environment: %s. With --cluster virtual they have no real network"
-                        .formatted(String.join(", ", project.services().keySet())));
+                isClosed()
+                        ? "these services start on your Docker engine, in networks without a way out: " + services
+                        : "warning: these services start on your Docker engine, and reach the real network with the keys in .env and in their environment: " + services);
         if (!request.share.isEmpty()) {
             notes.accept(
                     "warning: the run can change what compose.share lists: "

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Rewrites a project so that its containers, volumes, networks and images have no name in common with the user's own, and refuses the keys
-/// that reach past a container. [BindMounts], [HostPorts] and [Subnets] do the rest.
+/// that reach past a container. [BindMounts], [HostPorts], [Subnets] and [ClosedNetworks] do the rest.
 final class Isolation {
     /// Keys with which a container can join a namespace of the host or of another container.
     private static final List<String> NAMESPACES = List.of("network_mode", "pid", "ipc");
@@ -149,10 +149,10 @@ final class Isolation {
             return;
         }
         String driver = network.path("driver").asText();
-        if (List.of("host", "macvlan", "ipvlan").contains(driver)) {
+        if (!isBridge(network)) {
             shared.require(
                     "networks." + name,
-                    "the network %s has the driver %s, and so is the network of this machine"
+                    "the network %s has the driver %s, and so leads out of the project"
                             .formatted(name, driver));
         }
         network.remove("name");
@@ -162,7 +162,11 @@ final class Isolation {
         addLabels(network, labels);
     }
 
-    private static boolean isExternal(JsonNode resource) {
+    static boolean isBridge(JsonNode network) {
+        return network.path("driver").asText("bridge").matches("bridge|");
+    }
+
+    static boolean isExternal(JsonNode resource) {
         return resource.path("external").asBoolean() || resource.path("external").isObject();
     }
 

@@ -23,11 +23,7 @@ final class Subnets {
     /// @param used the subnets of the engine's networks
     static void isolate(ProjectModel project, List<String> used, Consumer<String> notes) {
         List<IPAddress> onEngine = used.stream().flatMap(Subnets::parse).toList();
-        List<IPAddress> wanted =
-                project.resources("networks").values().stream()
-                        .flatMap(network -> network.path("ipam").path("config").valueStream())
-                        .flatMap(pool -> parse(pool.path("subnet").asText()))
-                        .toList();
+        List<IPAddress> wanted = of(project);
         List<IPAddress> taken = new ArrayList<>(onEngine);
         taken.addAll(wanted);
         for (IPAddress subnet : wanted) {
@@ -47,7 +43,15 @@ final class Subnets {
         }
     }
 
-    private static Stream<IPAddress> parse(String text) {
+    /// The subnets that a project names.
+    static List<IPAddress> of(ProjectModel project) {
+        return                 project.resources("networks").values().stream()
+                        .flatMap(network -> network.path("ipam").path("config").valueStream())
+                        .flatMap(pool -> parse(pool.path("subnet").asText()))
+                        .toList();
+    }
+
+    static Stream<IPAddress> parse(String text) {
         return Subnet.parse(text).map(Subnet::block).stream();
     }
 

@@ -57,6 +57,11 @@ class AttachedSystem extends YamlSystem implements Attached, InContainers {
     }
 
     @Override
+    public Optional<String> startAdvice() {
+        return nodes.startAdvice();
+    }
+
+    @Override
     public void begin(Consumer<String> notes) throws IOException {
         began = nodes.now();
         nodes.begin(notes);

@@ -91,6 +91,11 @@ final class ComposedNodes extends ForeignNodes {
         return started == null ? Map.of() : started.variables();
     }
 
+    @Override
+    Optional<String> startAdvice() {
+        return Optional.ofNullable(project).flatMap(EngineProject::startAdvice);
+    }
+
     private static ObjectNode parse(String yaml) {
         LoadSettings settings =
                 LoadSettings.builder().setMaxAliasesForCollections(Integer.MAX_VALUE).build();

@@ -1,5 +1,6 @@
 package dev.ordeal.descriptions.yaml;
 
+import java.util.Optional;
 import dev.ordeal.descriptions.fetch.Commands;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Command;
@@ -49,6 +50,11 @@ abstract class ForeignNodes {
     abstract String container(NodeId node) throws IOException;
 
     void begin(Consumer<String> notes) throws IOException {}
+
+    /// See [dev.ordeal.nemesis.system.RunPreferences#startAdvice].
+    Optional<String> startAdvice() {
+        return Optional.empty();
+    }
 
     /// The time by which the nodes' logs are selected.
     Instant now() {

@@ -1,5 +1,6 @@
 package dev.ordeal.descriptions.isolation;
 
+import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,6 +56,33 @@ final class IsolationTest {
 
     private static String at(ProjectModel project, String pointer) {
         return project.root().at(pointer).toString().replace('"', '\'');
+    }
+
+    @Test
+    void everyNetworkOfTheProjectRoutesToAnAddressThatNobodyHas() throws IOException {
+        ProjectModel project =
+                project(
+                        """
+                        {services: {app: {networks: {fixed: {ipv4_address: '172.30.1.254'}}},
+                                    old: {network_mode: 'bridge'},
+                                    side: {network_mode: 'service:app'},
+                                    proxy: {networks: {theirs: {}, fixed: {}}}},
+                         networks: {fixed: {enable_ipv6: true, ipam: {config: [{subnet: '172.30.1.0/24'}]}},
+                                    theirs: {external: true}}}
+                        """);
+        ClosedNetworks.leaveDefaultBridge(project);
+        project.retainServices(Set.of(), List.of());
+
+        new ClosedNetworks(project, List.of("10.128.0.0/10"), new Random(1)).close(false);
+
+        assertThat(at(project, "/networks/fixed/ipam/config"))
+                .contains("'DefaultGatewayIPv4':'172.30.1.253'", "'DefaultGatewayIPv6':'fd6f:");
+        assertThat(at(project, "/networks/default/ipam/config/0/aux_addresses/DefaultGatewayIPv4"))
+                .matches("'10\\.(19[2-9]|2\\d\\d)\\.\\d+\\.254'");
+        assertThat(at(project, "/networks/theirs")).isEqualTo("{'external':true}");
+        assertThat(at(project, "/services/old"))
+                .isEqualTo("{'networks':{'default':{}},'dns':['127.0.0.1']}");
+        assertThat(at(project, "/services/side") + at(project, "/services/proxy")).doesNotContain("dns");
     }
 
     @ParameterizedTest

@@ -155,7 +155,7 @@ final class EngineIsolationIT {
 
         assertThat(ordeal(path, "try"))
                 .containsSubsequence(
-                        "reach the real network with the keys in .env and in their environment: app, peer.",
+                        "in networks without a way out: app, peer",
                         "uploads: mine peer owner: 999 a$b at its address")
                 .endsWith("exit code 0");
     }
@@ -357,7 +357,7 @@ final class EngineIsolationIT {
 
         assertThat(ordeal(Map.of("MAILER_NETWORK", "host"), "run operations --system all.yaml"))
                 .contains("mailer has network_mode: host", "share: [mailer.network_mode]")
-                .doesNotContain("reach the real network")
+                .doesNotContain("these services start")
                 .endsWith("exit code 254");
     }
 }
