@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 /// A register that keeps its changes in a journal, with a bug: while the disk saves a compare-and-set, another thread can change the
 /// value that was compared.
 ///
-///     java Store.java serve PORT FOLDER
+///     java Store.java serve HOST:PORT FOLDER
 ///     java Store.java client
 ///
 /// The client reads operations from standard input and writes their results to standard output, one JSON object per line.
@@ -112,7 +112,8 @@ public class Store {
                     VALUES.put(change.split("=")[0], change.split("=")[1]);
                 }
             }
-            HttpServer server = HttpServer.create(new InetSocketAddress(Integer.parseInt(arguments[1])), 0);
+            String[] address = arguments[1].split(":");
+            HttpServer server = HttpServer.create(new InetSocketAddress(address[0], Integer.parseInt(address[1])), 0);
             server.setExecutor(Executors.newCachedThreadPool());
             server.createContext("/", exchange -> serve(journal, exchange));
             server.start();

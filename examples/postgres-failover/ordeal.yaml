@@ -2,7 +2,7 @@ name: postgres-failover
 nodes: 2
 cluster: simulation
 ports: {client: 5432}
-start: [sh, postgres.sh, "{data}", "{client}", "{id}", "{others:{address:client}}"]
+start: [sh, postgres.sh, "{data}", "{listen:client}", "{id}", "{others:{address:client}}"]
 environment:
   PATH: /usr/lib/postgresql/15/bin:/usr/bin:/bin
   STANDBYS: "" # asynchronous replication; "*" makes it synchronous

@@ -6,6 +6,7 @@ import dev.ordeal.junit.TestClient;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.systems.RunPassword;
 import java.sql.*;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +26,7 @@ class PostgresTest {
 
     static Connection connect(Placement node) throws SQLException {
         String url = "jdbc:postgresql://" + node.address("client") + "/postgres";
-        return DriverManager.getConnection(url, "postgres", "");
+        return DriverManager.getConnection(url, "postgres", RunPassword.get());
     }
 
     static Object runTransaction(Connection db, Operation txn) throws Exception {

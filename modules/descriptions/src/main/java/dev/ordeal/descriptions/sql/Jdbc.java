@@ -32,11 +32,15 @@ public final class Jdbc {
 
     /// Connects with a driver.
     ///
+    /// @param password empty: it sends none
     /// @param timeout for connecting, in the driver's unit
     public static Connection connect(
-            Path jar, String driver, String url, String user, String timeout) throws SQLException {
+            Path jar, String driver, String url, String user, String password, String timeout) throws SQLException {
         Properties properties = new Properties();
         properties.setProperty("user", user);
+        if (!password.isEmpty()) {
+            properties.setProperty("password", password);
+        }
         properties.setProperty("connectTimeout", timeout);
         return connect(jar, driver, url, properties);
     }

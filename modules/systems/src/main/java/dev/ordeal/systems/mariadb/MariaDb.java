@@ -1,5 +1,6 @@
 package dev.ordeal.systems.mariadb;
 
+import dev.ordeal.systems.RunPassword;
 import dev.ordeal.descriptions.sql.Jdbc;
 import dev.ordeal.descriptions.sql.SqlSystem;
 import dev.ordeal.nemesis.system.Address;
@@ -19,6 +20,21 @@ import java.util.Set;
 public sealed class MariaDb extends SqlSystem implements SelfContained permits Galera {
     /// That others have changed what was read; that others held a lock for too long.
     private static final Set<Integer> CONFLICTS = Set.of(1020, 1205);
+
+    /// Makes the tables of users, with root as the only one. It reads the password from the environment, because all users can read a
+    /// command line.
+    private static final String BOOTSTRAP_WITH_PASSWORD =
+            """
+            [ -e data/mysql/global_priv.frm ] || {
+            { echo 'use mysql;'; cat "$0/share/mysql/mysql_system_tables.sql"; cat <<END
+            delete from global_priv;
+            insert into global_priv values ('%', 'root', json_object('access', ~0, 'plugin', 'mysql_native_password', 'authentication_string', password('$ROOT_PASSWORD')));
+            END
+            } | "$@" --bootstrap && sync -f data
+            } &&\s""";
+
+    /// The password of the servers that this adapter has launched. Those of a description that borrows its client have none.
+    private volatile String password = "";
 
     static {
         // Else the driver writes to the terminal; this log is silent.
@@ -45,10 +61,12 @@ public sealed class MariaDb extends SqlSystem implements SelfContained permits G
 
     @Override
     public Launch launch(Placement node) {
-        return launch(node, node.firstStart(), level().equals("snapshot-isolation"), List.of());
+        // With a password, the script itself sees whether the data is there, also after a wipe.
+        boolean makesData = node.firstStart() || !RunPassword.get().isEmpty();
+        return launch(node, makesData, level().equals("snapshot-isolation"), List.of());
     }
 
-    /// Users and their rights are left out, and with them all that an installation would make. In a cluster, what comes from another node
+    /// Of all that an installation would make, it has only the user root, and in a simulation no users at all. In a cluster, what comes from another node
     /// is written by a daemon that is nobody.
     ///
     /// @param makesData whether another server first makes the data, and ends: MariaDB does not start again if it is killed soon after
@@ -56,7 +74,8 @@ public sealed class MariaDb extends SqlSystem implements SelfContained permits G
     final Launch launch(Placement node, boolean makesData, boolean snapshots, List<String> more) {
         Path root = download().place().resolve("usr");
         String start = "chmod -R a+rwX data && PATH=$0/bin:$0/sbin:$PATH exec \"$@\"";
-        String bootstrap = "\"$@\" --bootstrap < /dev/null && ";
+        password = RunPassword.get();
+        String bootstrap = password.isEmpty() ? "\"$@\" --bootstrap < /dev/null && " : BOOTSTRAP_WITH_PASSWORD;
         List<String> command =
                 new ArrayList<>(
                         List.of(
@@ -74,14 +93,15 @@ public sealed class MariaDb extends SqlSystem implements SelfContained permits G
                                 "--bind-address=" + node.listen(CLIENT).host(),
                                 "--port=" + node.listen(CLIENT).port(),
                                 "--skip-name-resolve",
-                                "--skip-grant-tables",
+                                "--skip-grant-tables" + (password.isEmpty() ? "" : "=OFF"),
                                 "--innodb-lock-wait-timeout=1",
                                 "--innodb-snapshot-isolation=" + (snapshots ? "ON" : "OFF")));
         command.addAll(more);
-        return Launch.of(command)
+        Launch launch = Launch.of(command)
                 .env("LD_LIBRARY_PATH", download().libraries())
                 .file("data/mysql/db.opt", "")
                 .file("data/ordeal/db.opt", "default-character-set=utf8mb4\n");
+        return password.isEmpty() ? launch : launch.env("ROOT_PASSWORD", password);
     }
 
     @Override
@@ -90,7 +110,7 @@ public sealed class MariaDb extends SqlSystem implements SelfContained permits G
                 download().folder().resolve("mariadb-java-client-3.4.1.jar"),
                 "org.mariadb.jdbc.Driver",
                 "jdbc:mariadb://" + node + "/ordeal",
-                "root",
+                "root", password,
                 "5000");
     }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.systems.postgres;
 
+import dev.ordeal.systems.RunPassword;
 import dev.ordeal.descriptions.fetch.DebianImage;
 import dev.ordeal.descriptions.sql.Jdbc;
 import dev.ordeal.descriptions.sql.SqlSystem;
@@ -18,11 +19,19 @@ import java.util.Optional;
 
 /// One node of PostgreSQL, as it is published for tests on Maven Central.
 public final class Postgres extends SqlSystem implements ContainerImage, SelfContained {
-    /// Makes the data of a primary. It accepts every client, because only this run reaches it.
-    static final String INITDB =
+    /// Makes the data of a primary in a simulation, where only the run reaches it.
+    private static final String INITDB_WITHOUT_PASSWORD =
             """
             $as "$0/bin/initdb" -D data -U postgres -A trust -E UTF8 --locale=C
             echo 'host all,replication all all trust' >> data/pg_hba.conf
+            sync data/pg_hba.conf
+            """;
+
+    /// The password is in no command line, which all users can read. The pipe must belong to the user who runs `initdb`.
+    private static final String INITDB_WITH_PASSWORD =
+            """
+            $as sh -c 'printenv PGPASSWORD | "$0/bin/initdb" -D data -U postgres -A md5 --pwfile=/dev/stdin -E UTF8 --locale=C' "$0"
+            echo 'host all,replication all all md5' >> data/pg_hba.conf
             sync data/pg_hba.conf
             """;
 
@@ -47,7 +56,12 @@ public final class Postgres extends SqlSystem implements ContainerImage, SelfCon
 
     @Override
     public Launch launch(Placement node) {
-        return launch(node, INITDB);
+        return launch(node, initdb());
+    }
+
+    /// The commands that make the data of a primary.
+    static String initdb() {
+        return RunPassword.get().isEmpty() ? INITDB_WITHOUT_PASSWORD : INITDB_WITH_PASSWORD;
     }
 
     /// PostgreSQL refuses to run as root, so root becomes nobody.
@@ -76,7 +90,9 @@ public final class Postgres extends SqlSystem implements ContainerImage, SelfCon
         command.addAll(List.of("-c", "listen_addresses=" + listen.host()));
         command.addAll(List.of("-c", "port=" + listen.port()));
         List.of(settings).forEach(setting -> command.addAll(List.of("-c", setting)));
-        return Launch.of(command).env("LD_LIBRARY_PATH", program.resolve("lib").toString());
+        Launch launch = Launch.of(command).env("LD_LIBRARY_PATH", program.resolve("lib").toString());
+        // A standby logs in at its primary with this variable, too.
+        return RunPassword.get().isEmpty() ? launch : launch.env("PGPASSWORD", RunPassword.get());
     }
 
     @Override
@@ -91,7 +107,7 @@ public final class Postgres extends SqlSystem implements ContainerImage, SelfCon
                 "org.postgresql.Driver",
                 "jdbc:postgresql://" + node + "/postgres",
                 "postgres",
-                "5");
+ RunPassword.get(), "5");
     }
 
     @Override

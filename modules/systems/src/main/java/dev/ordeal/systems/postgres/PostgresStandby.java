@@ -56,7 +56,7 @@ public final class PostgresStandby extends DescribedSystem
         if (node.id().equals(primary)) {
             return postgres.launch(
                     node,
-                    Postgres.INITDB + "cp -r data first-data\nsync -f first-data\n",
+                    Postgres.initdb() + "cp -r data first-data\nsync -f first-data\n",
                     "wal_keep_size=1GB");
         }
         Address source = node.address(primary, CLIENT);

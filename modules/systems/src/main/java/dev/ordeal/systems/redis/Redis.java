@@ -1,5 +1,6 @@
 package dev.ordeal.systems.redis;
 
+import dev.ordeal.systems.RunPassword;
 import dev.ordeal.descriptions.DescribedSystem;
 import dev.ordeal.descriptions.fetch.DebianImage;
 import dev.ordeal.nemesis.NodeId;
@@ -35,6 +36,9 @@ public final class Redis extends DescribedSystem
     /// The nodes by the addresses that they use among themselves, which clients need not reach.
     private final Map<Address, NodeId> nodes = new ConcurrentHashMap<>();
 
+    /// The password of the servers that this adapter has launched. Those of a description that borrows its client have none.
+    private volatile String password = "";
+
     public Redis() {
         super("redis", "BSD-3-Clause", 3, List.of());
         ports = ports(6379, 26379);
@@ -60,11 +64,12 @@ public final class Redis extends DescribedSystem
     @Override
     public Launch launch(Placement node) {
         nodes.put(node.address(CLIENT), node.id());
+        password = RunPassword.get();
         Path installed = download().place().resolve("usr/bin/redis-server");
         String program = node.container() ? "redis-server" : installed.toString();
         String sentinel = node.directory().resolve("sentinel.conf").toString();
         Launch launch =
-                Launch.of(program, node.directory().resolve("redis.conf").toString())
+                Launch.of(serverCommand(program, node))
                         .companion("sentinel", List.of(program, sentinel, "--sentinel"))
                         .env("LD_LIBRARY_PATH", download().libraries());
         if (!node.firstStart()) {
@@ -89,8 +94,33 @@ public final class Redis extends DescribedSystem
                 sentinel failover-timeout %1$s 3000
                 """
                         .formatted(GROUP, primary, node.members().size() / 2 + 1);
+        if (!password.isEmpty()) {
+            server += "requirepass %1$s\nmasterauth %1$s\n".formatted(password);
+            watch += "requirepass %1$s\nsentinel auth-pass %2$s %1$s\n".formatted(password, GROUP);
+        }
         return launch.file("redis.conf", common(node, CLIENT) + server + replica)
                 .file("sentinel.conf", common(node, PEER) + watch + knownReplicas(node));
+    }
+
+    /// Server and sentinel keep the password in files that they rewrite for all to read, so the node's directory is closed first.
+    private List<String> serverCommand(String program, Placement node) {
+        String settings = node.directory().resolve("redis.conf").toString();
+        return password.isEmpty()
+                ? List.of(program, settings)
+                : List.of("sh", "-c", "chmod 700 \"${1%/*}\" && exec \"$0\" \"$1\"", program, settings);
+    }
+
+    private RedisClient connect(Address server, Duration timeout, int replicas) throws IOException {
+        RedisClient client = new RedisClient(server, timeout, replicas);
+        try {
+            if (!password.isEmpty()) {
+                var unused = client.ask("AUTH", password);
+            }
+            return client;
+        } catch (IOException e) {
+            client.close();
+            throw e;
+        }
     }
 
     /// A sentinel asks the primary for its replicas only every ten seconds. One that knows none cannot replace a primary that fails
@@ -114,7 +144,7 @@ public final class Redis extends DescribedSystem
     public Client open(Placement node, long process) throws IOException {
         NodeId primary = primary(node);
         int replicas = mode.equals(NO_WAIT) ? 0 : node.members().size() - 1;
-        return new RedisClient(node.address(primary, CLIENT), CONNECTING, replicas);
+        return connect(node.address(primary, CLIENT), CONNECTING, replicas);
     }
 
     /// The node that the sentinel means, or without sentinels the one that says so itself. Only nodes that Ordeal launched have known
@@ -131,7 +161,7 @@ public final class Redis extends DescribedSystem
             sign = "run_id:" + group.id;
         }
         for (NodeId other : node.addresses().keySet()) {
-            try (RedisClient server = new RedisClient(node.address(other, CLIENT), CONNECTING, 0)) {
+            try (RedisClient server = connect(node.address(other, CLIENT), CONNECTING, 0)) {
                 if (String.valueOf(server.ask("INFO")).lines().anyMatch(sign::equals)) {
                     return other;
                 }
@@ -170,8 +200,8 @@ public final class Redis extends DescribedSystem
     /// @param epoch grows with each new primary
     private record Group(Address primary, String id, long epoch, int otherSentinels) {}
 
-    private static Group group(Placement node, Duration timeout) throws IOException {
-        try (RedisClient sentinel = new RedisClient(node.address(PEER), timeout, 0)) {
+    private Group group(Placement node, Duration timeout) throws IOException {
+        try (RedisClient sentinel = connect(node.address(PEER), timeout, 0)) {
             if (!(sentinel.ask("SENTINEL", "MASTER", GROUP) instanceof List<?> said)) {
                 throw new IOException("the sentinel knows nothing");
             }

@@ -1,5 +1,6 @@
 package dev.ordeal.descriptions.operations;
 
+import dev.ordeal.systems.RunPassword;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.descriptions.fetch.Needed;
@@ -55,7 +56,7 @@ final class TransactionIT {
             Login sql =
                     new Login(
                             server,
-                            new Database(Database.Driver.POSTGRESQL, "postgres", "postgres", ""));
+                            new Database(Database.Driver.POSTGRESQL, "postgres", "postgres", RunPassword.get()));
 
             assertThat(
                             sql.run(
@@ -79,7 +80,7 @@ final class TransactionIT {
     void anErrorAfterAnImplicitCommitOfMariaDbIsUnknown() throws IOException {
         try (var server = new RunningSystem(new MariaDb(), 1, folder, ProcessCluster::create)) {
             Login sql =
-                    new Login(server, new Database(Database.Driver.MARIADB, "ordeal", "root", ""));
+                    new Login(server, new Database(Database.Driver.MARIADB, "ordeal", "root", RunPassword.get()));
             String create = "create table t (k char(9) primary key)";
             String insert = "insert into t values ({key})";
 

@@ -1,3 +1,4 @@
+import com.alipay.remoting.rpc.RpcServer;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.RaftGroupService;
@@ -10,6 +11,8 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
+import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +61,7 @@ public final class Node {
         }
     }
 
-    /// @param args where to answer; this member; all members; the folder for data; how to read
+    /// @param args where to answer; this member; all members; the folder for data; how to read; the host and port for peers
     public static void main(String[] args) throws Exception {
         var registers = new Registers();
         var options = new NodeOptions();
@@ -76,7 +79,10 @@ public final class Node {
                 }
             });
         }
-        var node = new RaftGroupService("ordeal", PeerId.parsePeer(args[2]), options).start();
+        // The library's own server listens on all interfaces.
+        var server = new BoltRpcServer(new RpcServer(args[6], Integer.parseInt(args[7]), true));
+        RaftRpcServerFactory.addRaftRequestProcessors(server);
+        var node = new RaftGroupService("ordeal", PeerId.parsePeer(args[2]), options, server).start();
         LinePort.serve(args[0], Integer.parseInt(args[1]), (f, words) -> {
             switch (f) {
                 case "read":
