@@ -1,24 +1,24 @@
 package dev.ordeal.lab;
 
-import dev.ordeal.nemesis.system.Address;
-import dev.ordeal.nemesis.NodeId;
-import dev.ordeal.nemesis.cluster.EventLoop;
-import dev.ordeal.nemesis.process.ProcessCluster;
-import dev.ordeal.nemesis.cluster.live.LiveCluster;
-import dev.ordeal.nemesis.cluster.ClusterSpec;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.descriptions.fetch.Commands;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.cluster.EventLoop;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
+import dev.ordeal.nemesis.process.ProcessCluster;
+import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.RunPassword;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -51,7 +51,10 @@ final class ListenersIT {
                     "postgres-standby", POSTGRES,
                     "mariadb", MARIADB,
                     "galera", MARIADB,
-                    "redis", new Login("exec 3<> /dev/tcp/$1/$2; echo PING >&3; head -n 1 <&3", "NOAUTH"),
+                    "redis",
+                            new Login(
+                                    "exec 3<> /dev/tcp/$1/$2; echo PING >&3; head -n 1 <&3",
+                                    "NOAUTH"),
                     "postgres-failover",
                             new Login(
                                     "psql -w -h $1 -p $2 -U postgres -c \"select pg_read_file('PG_VERSION')\"",
@@ -74,18 +77,26 @@ final class ListenersIT {
         TestedSystem system = Systems.named(name).orElseThrow();
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         EventLoop loop = new EventLoop();
-        ClusterSpec spec = new ClusterSpec(system.usualNodes(), folder, system).withStartTimeout(Duration.ofMinutes(3));
+        ClusterSpec spec =
+                new ClusterSpec(system.usualNodes(), folder, system)
+                        .withStartTimeout(Duration.ofMinutes(3));
         try (LiveCluster cluster = ProcessCluster.create(spec, loop)) {
             loop.runUntil(cluster.start());
 
             assertThat(findListeners()).isNotEmpty().allMatch(address -> address.matches(LOOPBACK));
-            assertThat(runAsAnotherUser("cat /proc/[0-9]*/cmdline; find . -type f -size -1000k -exec cat {} +"))
+            assertThat(
+                            runAsAnotherUser(
+                                    "cat /proc/[0-9]*/cmdline; find . -type f -size -1000k -exec cat {} +"))
                     .doesNotContain(RunPassword.get());
             Login login = LOGINS.get(system.name());
             if (login != null) {
                 for (NodeId node : spec.ids()) {
                     Address server = cluster.placement(node).address(TestedSystem.CLIENT);
-                    assertThat(runAsAnotherUser(login.command, server.host(), Integer.toString(server.port())))
+                    assertThat(
+                                    runAsAnotherUser(
+                                            login.command,
+                                            server.host(),
+                                            Integer.toString(server.port())))
                             .contains(login.refusal);
                 }
             }
@@ -99,10 +110,13 @@ final class ListenersIT {
                         .descendants()
                         .map(process -> "/proc/" + process.pid() + "/fd")
                         .collect(Collectors.joining(" "));
-        String open = Commands.run(List.of("sh", "-c", "ls -l " + descriptors + " || true"), folder);
+        String open =
+                Commands.run(List.of("sh", "-c", "ls -l " + descriptors + " || true"), folder);
         return runAsAnotherUser("ss -Hltune")
                 .lines()
-                .filter(line -> open.contains("socket:[" + line.replaceFirst(".* ino:(\\d+).*", "$1") + "]"))
+                .filter(line ->
+                        open.contains(
+                                "socket:[" + line.replaceFirst(".* ino:(\\d+).*", "$1") + "]"))
                 .map(line -> line.split(" +", -1)[4])
                 .toList();
     }
@@ -110,7 +124,17 @@ final class ListenersIT {
     /// Returns what a script prints, whatever its exit code is.
     private String runAsAnotherUser(String script, String... arguments) throws IOException {
         Stream<String> shell =
-                Stream.of("setpriv", "--reuid=12345", "--regid=12345", "--clear-groups", "env", "HOME=/", "bash", "-c", script + "; true", "bash");
+                Stream.of(
+                        "setpriv",
+                        "--reuid=12345",
+                        "--regid=12345",
+                        "--clear-groups",
+                        "env",
+                        "HOME=/",
+                        "bash",
+                        "-c",
+                        script + "; true",
+                        "bash");
         Process process =
                 new ProcessBuilder(Stream.concat(shell, Stream.of(arguments)).toList())
                         .directory(folder.toFile())

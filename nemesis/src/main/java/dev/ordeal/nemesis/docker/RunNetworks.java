@@ -1,7 +1,5 @@
 package dev.ordeal.nemesis.docker;
 
-import java.util.function.Supplier;
-import java.util.TreeMap;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateNetworkCmd;
@@ -9,8 +7,10 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Network.Ipam;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 
 /// The ids of the two networks of a run. On `peers`, which is isolated, a node keeps its address. Through `clients` its ports
 /// are published on 127.0.0.1, which an isolated network cannot do. Neither has [a way out][ClosedBridge].

@@ -5,7 +5,6 @@ import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.run.control.RunException;
 import dev.ordeal.workloads.session.Failure;
-import java.util.Optional;
 
 /// Adds [a system's advice][RunPreferences#startAdvice] to the failure of its start.
 final class StartAdvice {
@@ -13,7 +12,10 @@ final class StartAdvice {
 
     static String addTo(String message, TestedSystem system) {
         return message
-                + RunPreferences.of(system).startAdvice().map(ClusterException.DETAIL::concat).orElse("");
+                + RunPreferences.of(system)
+                        .startAdvice()
+                        .map(ClusterException.DETAIL::concat)
+                        .orElse("");
     }
 
     /// Returns the failure itself if there is no advice, or if the nodes are not to blame.

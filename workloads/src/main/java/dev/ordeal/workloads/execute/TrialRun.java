@@ -1,8 +1,8 @@
 package dev.ordeal.workloads.execute;
 
-import dev.ordeal.nemesis.client.Transcript;
 import static dev.ordeal.checker.io.Json.JSON;
 
+import dev.ordeal.nemesis.client.Transcript;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;

@@ -1,16 +1,15 @@
 package dev.ordeal.descriptions.isolation;
 
-import dev.ordeal.nemesis.system.InvalidSystemException;
-import java.util.Locale;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.descriptions.compose.Subnet;
 import dev.ordeal.nemesis.docker.ClosedBridge;
+import dev.ordeal.nemesis.system.InvalidSystemException;
 import inet.ipaddr.IPAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -50,7 +49,8 @@ final class ClosedNetworks {
                     // The description has shared the others.
                     if (!Isolation.isExternal(network) && Isolation.isBridge(network)) {
                         closed.add(name);
-                        ClosedBridge.OPTIONS.forEach(network.withObjectProperty("driver_opts")::put);
+                        ClosedBridge.OPTIONS.forEach(
+                                network.withObjectProperty("driver_opts")::put);
                         if (!keepsRoute) {
                             misdirectDefaultRoutes(network);
                         }
@@ -71,7 +71,9 @@ final class ClosedNetworks {
             pools.addObject().put("subnet", drawSubnet("10.%d.%d.0/24"));
         }
         if (network.path("enable_ipv6").asBoolean()
-                && pools.valueStream().flatMap(ClosedNetworks::subnetOf).noneMatch(IPAddress::isIPv6)) {
+                && pools.valueStream()
+                        .flatMap(ClosedNetworks::subnetOf)
+                        .noneMatch(IPAddress::isIPv6)) {
             pools.addObject().put("subnet", drawSubnet("fd6f:7264:%x:%x::/64"));
         }
         for (JsonNode pool : pools) {
@@ -79,7 +81,9 @@ final class ClosedNetworks {
                     .forEach(subnet ->
                             pool.withObjectProperty("aux_addresses")
                                     .put(
-                                            subnet.isIPv4() ? ClosedBridge.IPV4_GATEWAY : ClosedBridge.IPV6_GATEWAY,
+                                            subnet.isIPv4()
+                                                    ? ClosedBridge.IPV4_GATEWAY
+                                                    : ClosedBridge.IPV6_GATEWAY,
                                             findUnusedAddress(subnet)));
         }
     }
@@ -91,7 +95,12 @@ final class ClosedNetworks {
     /// @param format with a place for a number from 128 to 255, and one for a number below 256
     private String drawSubnet(String format) {
         IPAddress free =
-                Stream.generate(() -> String.format(Locale.ROOT, format, random.nextInt(128, 256), random.nextInt(256)))
+                Stream.generate(() ->
+                                String.format(
+                                        Locale.ROOT,
+                                        format,
+                                        random.nextInt(128, 256),
+                                        random.nextInt(256)))
                         .limit(1 << 16)
                         .flatMap(Subnets::parse)
                         .filter(candidate -> taken.stream().noneMatch(candidate::overlaps))

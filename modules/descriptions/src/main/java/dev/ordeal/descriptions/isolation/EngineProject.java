@@ -1,12 +1,10 @@
 package dev.ordeal.descriptions.isolation;
 
-import dev.ordeal.nemesis.docker.ClosedBridge;
-import java.util.stream.Stream;
-import java.util.concurrent.ThreadLocalRandom;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.descriptions.compose.ProjectFiles;
 import dev.ordeal.descriptions.fetch.Commands;
 import dev.ordeal.nemesis.cluster.Watchdog;
+import dev.ordeal.nemesis.docker.ClosedBridge;
 import dev.ordeal.nemesis.docker.ContainerMounts;
 import dev.ordeal.nemesis.docker.EngineAddress;
 import dev.ordeal.nemesis.system.InvalidSystemException;
@@ -21,9 +19,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A private copy of a compose project on the user's engine. The user's own Compose resolves the files; Ordeal rewrites the result, and
@@ -247,8 +247,10 @@ public final class EngineProject {
         String services = String.join(", ", project.services().keySet());
         notes.accept(
                 isClosed()
-                        ? "these services start on your Docker engine, in networks without a way out: " + services
-                        : "warning: these services start on your Docker engine, and reach the real network with the keys in .env and in their environment: " + services);
+                        ? "these services start on your Docker engine, in networks without a way out: "
+                                + services
+                        : "warning: these services start on your Docker engine, and reach the real network with the keys in .env and in their environment: "
+                                + services);
         if (!request.share.isEmpty()) {
             notes.accept(
                     "warning: the run can change what compose.share lists: "

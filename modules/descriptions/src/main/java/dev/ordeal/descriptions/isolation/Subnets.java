@@ -45,10 +45,10 @@ final class Subnets {
 
     /// The subnets that a project names.
     static List<IPAddress> of(ProjectModel project) {
-        return                 project.resources("networks").values().stream()
-                        .flatMap(network -> network.path("ipam").path("config").valueStream())
-                        .flatMap(pool -> parse(pool.path("subnet").asText()))
-                        .toList();
+        return project.resources("networks").values().stream()
+                .flatMap(network -> network.path("ipam").path("config").valueStream())
+                .flatMap(pool -> parse(pool.path("subnet").asText()))
+                .toList();
     }
 
     static Stream<IPAddress> parse(String text) {

@@ -35,7 +35,8 @@ public final class Jdbc {
     /// @param password empty: it sends none
     /// @param timeout for connecting, in the driver's unit
     public static Connection connect(
-            Path jar, String driver, String url, String user, String password, String timeout) throws SQLException {
+            Path jar, String driver, String url, String user, String password, String timeout)
+            throws SQLException {
         Properties properties = new Properties();
         properties.setProperty("user", user);
         if (!password.isEmpty()) {

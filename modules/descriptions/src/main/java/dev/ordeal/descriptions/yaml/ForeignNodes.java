@@ -1,6 +1,5 @@
 package dev.ordeal.descriptions.yaml;
 
-import java.util.Optional;
 import dev.ordeal.descriptions.fetch.Commands;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Command;
@@ -15,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 

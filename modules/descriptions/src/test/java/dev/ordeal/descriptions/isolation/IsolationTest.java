@@ -1,6 +1,5 @@
 package dev.ordeal.descriptions.isolation;
 
-import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,7 +82,8 @@ final class IsolationTest {
         assertThat(at(project, "/networks/theirs")).isEqualTo("{'external':true}");
         assertThat(at(project, "/services/old"))
                 .isEqualTo("{'networks':{'default':{}},'dns':['127.0.0.1']}");
-        assertThat(at(project, "/services/side") + at(project, "/services/proxy")).doesNotContain("dns");
+        assertThat(at(project, "/services/side") + at(project, "/services/proxy"))
+                .doesNotContain("dns");
     }
 
     @ParameterizedTest

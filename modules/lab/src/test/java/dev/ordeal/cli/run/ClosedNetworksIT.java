@@ -1,11 +1,9 @@
 package dev.ordeal.cli.run;
 
-import dev.ordeal.NewJvm;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.ordeal.NewJvm;
 import dev.ordeal.descriptions.isolation.DockerCommand;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -16,7 +14,9 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs a server on the engine that starts only if it reaches a listener of this test, at an address of this machine in another network.
@@ -24,8 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 final class ClosedNetworksIT {
     private static final String NETWORK = "outside-" + ProcessHandle.current().pid();
-    private static final String OPERATIONS = "ports: {client: 8000}\noperations: {get: {http: GET /}}\n";
-    private static final String RUN = "run operations --system ordeal.yaml --faults none --time 1s --rate 10";
+    private static final String OPERATIONS =
+            "ports: {client: 8000}\noperations: {get: {http: GET /}}\n";
+    private static final String RUN =
+            "run operations --system ordeal.yaml --faults none --time 1s --rate 10";
 
     @TempDir private Path project;
     private final AtomicInteger calls = new AtomicInteger();
@@ -36,7 +38,12 @@ final class ClosedNetworksIT {
     void startTheListener() throws IOException {
         var unused = DockerCommand.run("network", "create", NETWORK);
         String address =
-                DockerCommand.lines("network", "inspect", "-f", "{{(index .IPAM.Config 0).Gateway}}", NETWORK)
+                DockerCommand.lines(
+                                "network",
+                                "inspect",
+                                "-f",
+                                "{{(index .IPAM.Config 0).Gateway}}",
+                                NETWORK)
                         .getFirst();
         listener = HttpServer.create(new InetSocketAddress(address, 0), 0);
         listener.createContext(
@@ -88,14 +95,16 @@ final class ClosedNetworksIT {
 
     private String run(String description, String line) throws Exception {
         Files.writeString(project.resolve("ordeal.yaml"), description + "\n" + OPERATIONS);
-        return NewJvm.outputOf(NewJvm.start(project, Map.of("ORDEAL_BASE_IMAGE", image), List.of(line.split(" "))));
+        return NewJvm.outputOf(
+                NewJvm.start(
+                        project, Map.of("ORDEAL_BASE_IMAGE", image), List.of(line.split(" "))));
     }
 
     @Test
     void aProjectThatCannotStartWithoutTheNetworkIsToldHowToShareIt() throws Exception {
         assertThat(run("compose: {file: compose.yaml, nodes: [app]}", RUN))
                 .contains("add  share: [network]  under compose")
-                .endsWith("exit code 254");
+                .endsWith("exit code 255");
         assertThat(calls).hasValue(0);
     }
 
@@ -108,7 +117,11 @@ final class ClosedNetworksIT {
 
     @Test
     void theNodesOfTheDockerClusterHaveNoWayOut() throws Exception {
-        assertThat(run("nodes: 1\nstart: [perl, server.pl]\ndocker: {packages: []}", RUN + " --cluster docker"))
+        assertThat(
+                        run(
+                                "nodes: 1\nstart: [perl, server.pl]\ndocker: {image: \"%s\"}"
+                                        .formatted(image),
+                                RUN + " --cluster docker"))
                 .contains("no way out");
         assertThat(calls).hasValue(0);
     }

@@ -22,7 +22,9 @@ public final class SofaJraft extends JavaSystem implements Leadership, SelfConta
                 node.address(PEER).toString(),
                 node.peers(PEER, "%2$s", ","),
                 node.data().toString(),
-                mode, node.listen(PEER).host(), Integer.toString(node.listen(PEER).port()));
+                mode,
+                node.listen(PEER).host(),
+                Integer.toString(node.listen(PEER).port()));
     }
 
     @Override

@@ -1,12 +1,12 @@
 package dev.ordeal.systems.mariadb;
 
-import dev.ordeal.systems.RunPassword;
 import dev.ordeal.descriptions.sql.Jdbc;
 import dev.ordeal.descriptions.sql.SqlSystem;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.SelfContained;
+import dev.ordeal.systems.RunPassword;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -31,7 +31,8 @@ public sealed class MariaDb extends SqlSystem implements SelfContained permits G
             insert into global_priv values ('%', 'root', json_object('access', ~0, 'plugin', 'mysql_native_password', 'authentication_string', password('$ROOT_PASSWORD')));
             END
             } | "$@" --bootstrap && sync -f data
-            } &&\s""";
+            } &&
+            """;
 
     /// The password of the servers that this adapter has launched. Those of a description that borrows its client have none.
     private volatile String password = "";
@@ -75,7 +76,8 @@ public sealed class MariaDb extends SqlSystem implements SelfContained permits G
         Path root = download().place().resolve("usr");
         String start = "chmod -R a+rwX data && PATH=$0/bin:$0/sbin:$PATH exec \"$@\"";
         password = RunPassword.get();
-        String bootstrap = password.isEmpty() ? "\"$@\" --bootstrap < /dev/null && " : BOOTSTRAP_WITH_PASSWORD;
+        String bootstrap =
+                password.isEmpty() ? "\"$@\" --bootstrap < /dev/null && " : BOOTSTRAP_WITH_PASSWORD;
         List<String> command =
                 new ArrayList<>(
                         List.of(
@@ -97,10 +99,11 @@ public sealed class MariaDb extends SqlSystem implements SelfContained permits G
                                 "--innodb-lock-wait-timeout=1",
                                 "--innodb-snapshot-isolation=" + (snapshots ? "ON" : "OFF")));
         command.addAll(more);
-        Launch launch = Launch.of(command)
-                .env("LD_LIBRARY_PATH", download().libraries())
-                .file("data/mysql/db.opt", "")
-                .file("data/ordeal/db.opt", "default-character-set=utf8mb4\n");
+        Launch launch =
+                Launch.of(command)
+                        .env("LD_LIBRARY_PATH", download().libraries())
+                        .file("data/mysql/db.opt", "")
+                        .file("data/ordeal/db.opt", "default-character-set=utf8mb4\n");
         return password.isEmpty() ? launch : launch.env("ROOT_PASSWORD", password);
     }
 
@@ -110,7 +113,8 @@ public sealed class MariaDb extends SqlSystem implements SelfContained permits G
                 download().folder().resolve("mariadb-java-client-3.4.1.jar"),
                 "org.mariadb.jdbc.Driver",
                 "jdbc:mariadb://" + node + "/ordeal",
-                "root", password,
+                "root",
+                password,
                 "5000");
     }
 

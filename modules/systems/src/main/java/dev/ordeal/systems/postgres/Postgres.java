@@ -1,6 +1,5 @@
 package dev.ordeal.systems.postgres;
 
-import dev.ordeal.systems.RunPassword;
 import dev.ordeal.descriptions.fetch.DebianImage;
 import dev.ordeal.descriptions.sql.Jdbc;
 import dev.ordeal.descriptions.sql.SqlSystem;
@@ -9,6 +8,7 @@ import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.SelfContained;
+import dev.ordeal.systems.RunPassword;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -90,7 +90,8 @@ public final class Postgres extends SqlSystem implements ContainerImage, SelfCon
         command.addAll(List.of("-c", "listen_addresses=" + listen.host()));
         command.addAll(List.of("-c", "port=" + listen.port()));
         List.of(settings).forEach(setting -> command.addAll(List.of("-c", setting)));
-        Launch launch = Launch.of(command).env("LD_LIBRARY_PATH", program.resolve("lib").toString());
+        Launch launch =
+                Launch.of(command).env("LD_LIBRARY_PATH", program.resolve("lib").toString());
         // A standby logs in at its primary with this variable, too.
         return RunPassword.get().isEmpty() ? launch : launch.env("PGPASSWORD", RunPassword.get());
     }
@@ -107,7 +108,8 @@ public final class Postgres extends SqlSystem implements ContainerImage, SelfCon
                 "org.postgresql.Driver",
                 "jdbc:postgresql://" + node + "/postgres",
                 "postgres",
- RunPassword.get(), "5");
+                RunPassword.get(),
+                "5");
     }
 
     @Override

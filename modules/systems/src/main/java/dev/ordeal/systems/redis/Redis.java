@@ -1,6 +1,5 @@
 package dev.ordeal.systems.redis;
 
-import dev.ordeal.systems.RunPassword;
 import dev.ordeal.descriptions.DescribedSystem;
 import dev.ordeal.descriptions.fetch.DebianImage;
 import dev.ordeal.nemesis.NodeId;
@@ -14,6 +13,7 @@ import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.SelfContained;
+import dev.ordeal.systems.RunPassword;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,7 +107,12 @@ public final class Redis extends DescribedSystem
         String settings = node.directory().resolve("redis.conf").toString();
         return password.isEmpty()
                 ? List.of(program, settings)
-                : List.of("sh", "-c", "chmod 700 \"${1%/*}\" && exec \"$0\" \"$1\"", program, settings);
+                : List.of(
+                        "sh",
+                        "-c",
+                        "chmod 700 \"${1%/*}\" && exec \"$0\" \"$1\"",
+                        program,
+                        settings);
     }
 
     private RedisClient connect(Address server, Duration timeout, int replicas) throws IOException {

@@ -1,6 +1,5 @@
 package dev.ordeal.descriptions.operations;
 
-import dev.ordeal.systems.RunPassword;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.descriptions.fetch.Needed;
@@ -8,6 +7,7 @@ import dev.ordeal.descriptions.http.Endpoint;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.process.ProcessCluster;
+import dev.ordeal.systems.RunPassword;
 import dev.ordeal.systems.RunningSystem;
 import dev.ordeal.systems.mariadb.MariaDb;
 import dev.ordeal.systems.postgres.Postgres;
@@ -56,7 +56,11 @@ final class TransactionIT {
             Login sql =
                     new Login(
                             server,
-                            new Database(Database.Driver.POSTGRESQL, "postgres", "postgres", RunPassword.get()));
+                            new Database(
+                                    Database.Driver.POSTGRESQL,
+                                    "postgres",
+                                    "postgres",
+                                    RunPassword.get()));
 
             assertThat(
                             sql.run(
@@ -80,7 +84,10 @@ final class TransactionIT {
     void anErrorAfterAnImplicitCommitOfMariaDbIsUnknown() throws IOException {
         try (var server = new RunningSystem(new MariaDb(), 1, folder, ProcessCluster::create)) {
             Login sql =
-                    new Login(server, new Database(Database.Driver.MARIADB, "ordeal", "root", RunPassword.get()));
+                    new Login(
+                            server,
+                            new Database(
+                                    Database.Driver.MARIADB, "ordeal", "root", RunPassword.get()));
             String create = "create table t (k char(9) primary key)";
             String insert = "insert into t values ({key})";
 
