@@ -3,6 +3,7 @@ package dev.ordeal.junit;
 import static org.junit.platform.commons.support.HierarchyTraversalMode.BOTTOM_UP;
 import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
 
+import dev.ordeal.workloads.workload.JavaTest;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -42,9 +43,20 @@ record BareLifeCycle(Ordeal ordeal, Request.Test test) {
                         .filter(method -> !isStatic(method))
                         .forEach(method -> call(method, instance));
             }
+            requireSameFields(instances);
             runOn(instances);
         } finally {
             callAll(instances.reversed(), AfterAll.class);
+        }
+    }
+
+    private void requireSameFields(List<Object> instances) {
+        List<String> differences =
+                JavaTest.findDifferences(test.fields(), TestFingerprints.ofFields(instances));
+        if (!differences.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "one extension of the test's class fails in simulation, so none runs there, and the test differs in %s. Move the repeatable test to a class without that extension, or mark a field that it does not need as transient"
+                            .formatted(String.join(", ", differences)));
         }
     }
 

@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.virtual.JvmCluster;
 import dev.ordeal.virtual.agent.Simulation;
 import dev.ordeal.workloads.session.RunOrigin;
+import dev.ordeal.workloads.workload.JavaTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,6 +72,9 @@ public final class Ordeal {
     /// Null unless JUnit runs the test in this JVM.
     @Nullable TestInvocation invocation;
 
+    /// The instance of the test's class, after those of the classes in which it is nested.
+    final List<Object> instances = new ArrayList<>();
+
     /// The number of the run at which a [recall][TestRecall] leaves the test; 0: this is no recall.
     private int recalledRun;
 
@@ -106,7 +110,7 @@ public final class Ordeal {
     /// Returns the absolute path of a file of the project, such as `target/server.jar`. Use it in the commands of nodes, and instead
     /// of `toAbsolutePath()`, because a simulation calls the test in another working directory.
     public static Path projectFile(String path) {
-        return TestJvm.projectDirectory().resolve(path).normalize();
+        return JavaTest.projectDirectory().resolve(path).normalize();
     }
 
     /// The seed of this invocation. It determines what each client does, and in a [repeatable][OrdealTest#repeatable()] test also how the
@@ -221,6 +225,7 @@ public final class Ordeal {
     void start(SystemOrdeal test, @Nullable Duration budget) {
         test.hasRun = true;
         startedRuns++;
+        test.parts.fingerprints = TestFingerprints.ofRun(test, instances, folder);
         if (isRecall()) {
             if (startedRuns == recalledRun) {
                 throw new TestRecall.Reached(test);

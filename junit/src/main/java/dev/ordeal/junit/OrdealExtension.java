@@ -8,7 +8,9 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.search.regression.RegressionFile;
 import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.workload.TestProperties;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
@@ -25,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.Extension;
@@ -63,31 +66,49 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         if (!test.model().isEmpty()) {
             HistoryAssert.requireModel(test.model());
         }
-        Optional<String> given = context.getConfigurationParameter("ordeal.folder");
+        Optional<String> given = findSetting(context, "ordeal.folder");
         Path folder = given.map(Path::of).orElseGet(Seeds::usualFolder);
         Seeds seeds = new Seeds(context.getRequiredTestClass(), method.getName(), folder);
         AtomicInteger failures = new AtomicInteger();
-        Optional<String> only = context.getConfigurationParameter("ordeal.seed");
-        if (context.getConfigurationParameter(PLAN).isPresent()) {
-            long seed = only.map(Long::valueOf).orElse(test.firstSeed());
+        Optional<String> only = findSetting(context, "ordeal.seed");
+        Optional<Path> replayed = findSetting(context, PLAN).map(Path::of);
+        if (replayed.isPresent()) {
+            long seed =
+                    findSeed(replayed.get())
+                            .or(() -> only.map(Long::valueOf))
+                            .orElse(test.firstSeed());
             return Stream.of(new Invocation(test, seeds, failures, seed, REPLAY, null));
         }
         if (only.isPresent()) {
             long seed = Long.parseLong(only.get());
             return Stream.of(new Invocation(test, seeds, failures, seed, null, null));
         }
-        Optional<String> wanted = context.getConfigurationParameter("ordeal.seeds");
+        Optional<String> wanted = findSetting(context, "ordeal.seeds");
         int count = wanted.map(Integer::valueOf).orElse(test.seeds());
         long first = test.firstSeed();
         List<TestTemplateInvocationContext> invocations = new ArrayList<>();
         for (Map.Entry<String, Path> plan : seeds.plans().entrySet()) {
+            long seed = findSeed(plan.getValue()).orElse(first);
             invocations.add(
-                    new Invocation(test, seeds, failures, first, plan.getKey(), plan.getValue()));
+                    new Invocation(test, seeds, failures, seed, plan.getKey(), plan.getValue()));
         }
         for (long seed : seeds.next(first, count)) {
             invocations.add(new Invocation(test, seeds, failures, seed, null, null));
         }
         return invocations.stream();
+    }
+
+    /// Returns one of our properties, or else its variable, such as `ORDEAL_SEED`. Gradle passes only variables on to the tests.
+    private static Optional<String> findSetting(ExtensionContext context, String property) {
+        return context.getConfigurationParameter(property)
+                .or(() -> Optional.ofNullable(System.getenv(TestProperties.variableOf(property))))
+                .filter(value -> !value.isEmpty());
+    }
+
+    /// Returns the seed on which the system of a stored plan depends; empty if it depends on none.
+    private static Optional<Long> findSeed(Path plan) {
+        return SystemName.parse(RegressionFile.readSystem(SystemStart.findPlanFile(plan)))
+                .map(SystemName::seed);
     }
 
     /// @param plan the name of a plan in the corpus; null: the seed makes the plan
@@ -144,6 +165,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             Invocation invocation, String name, Ordeal ordeal, @Nullable Repeatable repeatable)
             implements ExecutionCondition,
                     ParameterResolver,
+                    BeforeEachCallback,
                     AfterTestExecutionCallback,
                     TestWatcher {
         @Override
@@ -166,12 +188,17 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
                     new TestInvocation(
                             invocation.seeds().owner(),
                             context.getRequiredTestMethod(),
-                            context.getConfigurationParameter(PLAN).map(Path::of).orElse(null),
-                            context.getConfigurationParameter("ordeal.cluster").orElse(null),
-                            context.getConfigurationParameter("ordeal.keep")
+                            findSetting(context, PLAN).map(Path::of).orElse(null),
+                            findSetting(context, "ordeal.cluster").orElse(null),
+                            findSetting(context, "ordeal.keep")
                                     .map(Boolean::valueOf)
                                     .orElse(false));
             return ordeal;
+        }
+
+        @Override
+        public void beforeEach(ExtensionContext context) {
+            ordeal.instances.addAll(context.getRequiredTestInstances().getAllInstances());
         }
 
         @Override
@@ -184,7 +211,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             if (repeatable != null && repeatable.reply().race() != null) {
                 String race = repeatable.confirm();
                 throw new AssertionFailedError(
-                        "%s: %s%n%s".formatted(name, race, repeated()).stripTrailing());
+                        "%s: %s%n%s".formatted(name, race, repeated(context)).stripTrailing());
             }
         }
 
@@ -269,15 +296,16 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             if (outcome.judged() == null || outcome.run() == null) {
                 return "files:     %s%n".formatted(ordeal.folder());
             }
-            String replay =
+            RerunCommand replay =
                     Objects.requireNonNull(ordeal.invocation).replayCommand(outcome.run().plan());
             String lines =
-                    "report:    %s%nto replay: %s%n".formatted(outcome.judged().report(), replay);
+                    "report:    %s%nto replay: %s%n"
+                            .formatted(outcome.judged().report(), replay.format());
             if (outcome.kept() != null) {
                 return lines + "kept in:   %s%n".formatted(outcome.kept());
             }
             return outcome.verdict() instanceof Verdict.Violated && invocation.planFile() == null
-                    ? lines + "to keep:   %s -Dordeal.keep=true%n".formatted(replay)
+                    ? lines + "to keep:   %s%n".formatted(replay.with("ordeal.keep", true).format())
                     : lines;
         }
 
@@ -300,17 +328,24 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             String story = repeatable == null ? "" : repeatable.confirm();
             publish(context);
             String all = story.isEmpty() ? sentence : sentence + System.lineSeparator() + story;
-            String message = "%s: %s%n%s%s".formatted(name, all, repeated(), files);
+            String message = "%s: %s%n%s%s".formatted(name, all, repeated(context), files);
             HistoryAssert.require(verdict, invocation.test().undecided(), message);
         }
 
-        private String repeated() {
+        private String repeated(ExtensionContext context) {
             if (invocation.plan() != null && invocation.planFile() == null) {
                 return "";
             }
-            String seed = invocation.plan() == null ? " -Dordeal.seed=" + invocation.seed() : "";
-            return "to repeat: mvn test -Dtest=%s%s%n"
-                    .formatted(invocation.seeds().selector(), seed);
+            RerunCommand command =
+                    RerunCommand.of(invocation.seeds().owner(), invocation.seeds().method());
+            if (invocation.plan() == null) {
+                command = command.with("ordeal.seed", invocation.seed());
+            }
+            Optional<String> cluster = findSetting(context, "ordeal.cluster");
+            if (cluster.isPresent()) {
+                command = command.with("ordeal.cluster", cluster.get());
+            }
+            return "to repeat: %s%n".formatted(command.format());
         }
 
         private void publish(ExtensionContext context) {

@@ -25,19 +25,24 @@ record Request(
     /// @param classes the outermost first
     /// @param temporary the folder for its [TemporaryFolders]
     /// @param configuration of JUnit, as far as it decides how a test is run
+    /// @param fields their [fingerprints][TestFingerprints] after the extensions have run, and before any `@BeforeEach`
     record Test(
             String id,
             List<String> classes,
             String method,
             String temporary,
-            Map<String, String> configuration) {
+            Map<String, String> configuration,
+            Map<String, String> fields) {
         private static final String JUPITER = "[engine:junit-jupiter]";
 
         /// JUnit does not list the parameters that a build has set.
         private static final List<String> PASSED_ON =
                 List.of(
                         "junit.jupiter.testinstance.lifecycle.default",
-                        "junit.jupiter.extensions.testinstantiation.extensioncontextscope.default");
+                        "junit.jupiter.extensions.testinstantiation.extensioncontextscope.default",
+                        "junit.jupiter.extensions.autodetection.enabled",
+                        "junit.jupiter.extensions.autodetection.include",
+                        "junit.jupiter.extensions.autodetection.exclude");
 
         /// The test that an invocation, such as `seed 7`, belongs to.
         static Test of(ExtensionContext invocation, Path temporary) {
@@ -56,7 +61,9 @@ record Request(
                             .toList(),
                     invocation.getRequiredTestMethod().toString(),
                     temporary.toString(),
-                    configuration);
+                    configuration,
+                    TestFingerprints.ofFields(
+                            invocation.getRequiredTestInstances().getAllInstances()));
         }
     }
 

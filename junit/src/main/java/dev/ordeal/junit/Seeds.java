@@ -120,15 +120,4 @@ record Seeds(Class<?> owner, String method, Path build) {
             throw new UncheckedIOException(e);
         }
     }
-
-    /// What `mvn test -Dtest=` takes to run this test alone, quoted for the shell if its class is inside another.
-    String selector() {
-        return selector(owner, method);
-    }
-
-    static String selector(Class<?> owner, String method) {
-        String type = owner.getName().substring(owner.getName().lastIndexOf('.') + 1);
-        String selector = type + "#" + method;
-        return selector.contains("$") ? "'" + selector + "'" : selector;
-    }
 }

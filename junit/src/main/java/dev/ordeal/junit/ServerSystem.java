@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.workloads.workload.JavaTest;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -114,7 +115,7 @@ class ServerSystem implements TestedSystem, ContainerImage {
     /// Commands may name the files of the project.
     @Override
     public Optional<Path> userDirectory() {
-        return Optional.of(TestJvm.projectDirectory());
+        return Optional.of(JavaTest.projectDirectory());
     }
 
     @Override

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///
 /// A simulation runs in another JVM. It gets the test's objects by calling the test method again, after its `@BeforeAll` and
-/// `@BeforeEach` methods, up to [#run()] or [#explore]. So the method must describe the same test each time. It sees the same
-/// system properties there, but no JUnit extensions, and finds its files with [Ordeal#projectFile].
+/// `@BeforeEach` methods, up to [#run()] or [#explore]. It sees the same system properties there, but no JUnit extensions, and
+/// finds its files with [Ordeal#projectFile]. A test that comes out differently there is refused.
 public final class SystemOrdeal {
     private static final String TESTCONTAINERS = "testcontainers";
 

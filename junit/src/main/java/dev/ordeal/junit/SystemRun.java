@@ -158,7 +158,7 @@ record SystemRun(Path results, SessionOptions sessions) {
         Regression finding = Regression.ofRun(readPlan(run), run);
         Path file = directory.resolve(Objects.requireNonNull(finding.expected()).id() + ".json");
         try {
-            RegressionFile.write(finding, file);
+            RegressionFile.write(finding, BuildProperties.get(), file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -13,9 +13,12 @@ import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.RunOrigin;
+import dev.ordeal.workloads.session.TestOrigin;
+import dev.ordeal.workloads.workload.TestProperties;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +66,7 @@ final class SystemStart {
                 new SystemRun(
                         folder,
                         SessionOptions.DEFAULT
-                                .repeatedBy(run -> invocation.replayCommand(run.plan()))
+                                .repeatedBy(run -> invocation.replayCommand(run.plan()).format())
                                 .on(test.clusters));
     }
 
@@ -128,15 +131,20 @@ final class SystemStart {
                 space, budget, Objects.requireNonNullElse(test.shrinking, DEFAULT_SHRINKING));
     }
 
+    /// @param given a plan, or the directory of a run
+    static Path findPlanFile(Path given) {
+        return Files.isDirectory(given) ? given.resolve("plan.json") : given;
+    }
+
     private Optional<SystemOutcome> replay(Path given) {
-        Path file = Files.isDirectory(given) ? given.resolve("plan.json") : given;
+        Path file = findPlanFile(given);
         String stored = RegressionFile.readSystem(file);
         Optional<SystemName> owner = SystemName.parse(stored);
         if (owner.isPresent()
                 && (!owner.get().hasSameMethod(testName) || owner.get().run() != testName.run())) {
             return Optional.empty();
         }
-        return Optional.of(runs.replay(read(file).plan(), file));
+        return Optional.of(doubtWithoutProperties(runs.replay(read(file).plan(), file), file));
     }
 
     /// A kept file belongs to the test in whose directory it is, even if the test had another name then.
@@ -147,7 +155,31 @@ final class SystemStart {
         }
         Regression finding = read(file);
         Scenario plan = finding.plan();
-        return Optional.of(runs.retest(finding, isSingleUse(plan.spec().cluster())));
+        SystemOutcome outcome = runs.retest(finding, isSingleUse(plan.spec().cluster()));
+        return Optional.of(doubtWithoutProperties(outcome, file));
+    }
+
+    /// Makes a valid outcome undecided if the stored plan ran with properties that this build lacks. It is too late to set them, since
+    /// the test has described its system.
+    private SystemOutcome doubtWithoutProperties(SystemOutcome outcome, Path file) {
+        TestProperties stored =
+                RegressionFile.readProperties(file)
+                        .or(() ->
+                                RunOrigin.in(
+                                                Objects.requireNonNull(
+                                                        file.toAbsolutePath().getParent()))
+                                        .map(RunOrigin::test)
+                                        .map(TestOrigin::properties))
+                        .orElse(TestProperties.NONE);
+        List<String> unset = stored.findUnset();
+        if (unset.isEmpty() || !(outcome.verdict() instanceof Verdict.Valid)) {
+            return outcome;
+        }
+        RerunCommand command = invocation.replayCommand(file).withProperties(stored);
+        return SystemOutcome.of(
+                /* isValid= */ false,
+                "UNDECIDED: %s ran with the system properties %s, so this build may test something else. Set them, or remove them from a kept file if they do not matter%nwith them: %s"
+                        .formatted(file, String.join(", ", unset), command.format()));
     }
 
     /// Reads a stored plan as one for the system of this test.
@@ -164,13 +196,9 @@ final class SystemStart {
         return finding.with(plan.withRules(plan.rules().allowing(test.options.allowed)));
     }
 
-    /// Keeps the stored name if it says more than the test does: the seed that the system depended on, or the version and mode of
-    /// a registered system of which the test has an instance.
+    /// Keeps the stored name if it says more than the test does: the version and mode of a registered system of which the test has an
+    /// instance.
     private String chooseName(String stored) {
-        boolean hasOtherSeed =
-                SystemName.parse(stored)
-                        .filter(owner -> owner.hasSameMethod(testName) && owner.seed() != null)
-                        .isPresent();
         boolean isSameClass =
                 test.parts.isEmpty()
                         && test.base instanceof BaseSystem.Instance
@@ -179,7 +207,7 @@ final class SystemStart {
                         && Systems.named(stored)
                                 .filter(named -> named.getClass() == system.getClass())
                                 .isPresent();
-        return hasOtherSeed || isSameClass ? stored : name;
+        return isSameClass ? stored : name;
     }
 
     private void requireCluster(ClusterKind kind, String systemName) {

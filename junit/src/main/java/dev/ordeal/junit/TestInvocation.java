@@ -1,6 +1,5 @@
 package dev.ordeal.junit;
 
-import dev.ordeal.workloads.session.Program;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,15 +29,13 @@ record TestInvocation(
     }
 
     /// The command that runs a stored plan with this test.
-    String replayCommand(Path plan) {
-        return "mvn test -Dtest=%s -Dordeal.plan=%s"
-                .formatted(
-                        Seeds.selector(testClass, method.getName()),
-                        Program.quoted(plan.toString()));
+    RerunCommand replayCommand(Path plan) {
+        return RerunCommand.of(testClass, method.getName()).with("ordeal.plan", plan);
     }
 
     /// Checks that the JVM of a simulation can call the test method, which it can only pass an [Ordeal].
     void requireCallableInSimulation() {
+        TestRecall.requireNoParameters(testClass);
         for (Class<?> type : List.of(method.getParameterTypes())) {
             if (type != Ordeal.class) {
                 throw new IllegalArgumentException(

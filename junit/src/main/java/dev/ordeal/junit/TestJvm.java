@@ -1,9 +1,11 @@
 package dev.ordeal.junit;
 
+import dev.ordeal.workloads.workload.JavaTest;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -11,18 +13,23 @@ import java.util.stream.Stream;
 /// What another JVM must know of this one to run its tests.
 final class TestJvm {
 
-    /// The property with the directory in which the tests were started. A simulation has another working directory.
-    static final String PROJECT = "ordeal.project";
+    /// The property with the [fingerprints][TestFingerprints] that the test must have in a simulation.
+    static final String FINGERPRINTS = "ordeal.fingerprints";
 
     /// The properties that every JVM sets for itself, or that the build tool has set.
     private static final Pattern OF_THE_JVM =
             Pattern.compile(
-                    "(java|jdk|sun|os|user|file|path|line|native|stdout|stderr|surefire|basedir|localRepository|org\\.gradle)\\b.*");
+                    """
+                    (java|jdk|sun|surefire|org\\.gradle)\\..* | basedir | localRepository | os\\.(name|arch|version)
+                    | user\\.(name|home|dir|timezone|(language|country|region|script|variant)(\\..*)?)
+                    | (file|path|line)\\.separator | (file|native|stdin|stdout|stderr)\\.encoding
+                    """,
+                    Pattern.COMMENTS);
 
     /// The properties that differ between a run and its replay, or that libraries set when they are first used.
     private static final Pattern OF_THE_INVOCATION =
             Pattern.compile(
-                    "test|(maven|jna|jnidispatch|ordeal\\.(plan|keep|seeds?|cluster|project))\\b.*");
+                    "test|(maven|jna|jnidispatch|ordeal\\.(plan|keep|seeds?|cluster|project|fingerprints))\\b.*");
 
     private TestJvm() {}
 
@@ -32,13 +39,18 @@ final class TestJvm {
     }
 
     /// Returns the options for a simulation in which a test of a system is called again.
-    static List<String> optionsForSystemTests() {
+    static List<String> optionsForSystemTests(Map<String, String> fingerprints) {
         return Stream.concat(
-                        userProperties()
-                                .filter(OF_THE_INVOCATION.asMatchPredicate().negate())
-                                .map(TestJvm::toOption),
-                        Stream.of("-D" + PROJECT + "=" + projectDirectory()))
+                        testProperties().map(TestJvm::toOption),
+                        Stream.of(
+                                "-D" + JavaTest.PROJECT + "=" + JavaTest.projectDirectory(),
+                                "-D" + FINGERPRINTS + "=" + TestFingerprints.format(fingerprints)))
                 .toList();
+    }
+
+    /// Returns the names of the user's properties that are the same for a run and its replay.
+    static Stream<String> testProperties() {
+        return userProperties().filter(OF_THE_INVOCATION.asMatchPredicate().negate());
     }
 
     private static Stream<String> userProperties() {
@@ -48,10 +60,6 @@ final class TestJvm {
 
     private static String toOption(String property) {
         return "-D" + property + "=" + System.getProperty(property);
-    }
-
-    static Path projectDirectory() {
-        return Path.of(System.getProperty(PROJECT, "")).toAbsolutePath();
     }
 
     /// Returns the class path of the tests. That of Surefire's JVM is a temporary jar which only names the others.

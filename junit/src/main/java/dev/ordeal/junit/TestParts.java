@@ -11,10 +11,12 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.workload.DescribedWorkload;
 import dev.ordeal.workloads.workload.JavaTest;
 import dev.ordeal.workloads.workload.OperationMix;
+import dev.ordeal.workloads.workload.TestProperties;
 import dev.ordeal.workloads.workload.Workload;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,6 +48,9 @@ final class TestParts implements JavaTest {
 
     /// Null: Ordeal starts containers itself.
     @Nullable Supplier<ContainerLauncher> launchers;
+
+    /// Taken when the test starts its run.
+    Map<String, String> fingerprints = Map.of();
 
     /// Plans compare their workloads, so it is created once.
     private @Nullable Workload drawnWorkload;
@@ -233,7 +238,17 @@ final class TestParts implements JavaTest {
 
     @Override
     public List<String> jvmOptions() {
-        return TestJvm.optionsForSystemTests();
+        return TestJvm.optionsForSystemTests(fingerprints);
+    }
+
+    @Override
+    public TestProperties buildProperties() {
+        return BuildProperties.get();
+    }
+
+    @Override
+    public Map<String, String> fingerprints() {
+        return fingerprints;
     }
 
     @Override

@@ -3,10 +3,10 @@ package dev.ordeal.junit;
 import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
 
 import dev.ordeal.nemesis.system.InvalidSystemException;
+import dev.ordeal.workloads.workload.JavaTest;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -34,9 +34,6 @@ final class TestRecall {
     private final SystemName name;
     private final Ordeal ordeal;
 
-    /// The instance of the test's class, after those of the classes in which it is nested.
-    private final List<Object> instances = new ArrayList<>();
-
     private TestRecall(SystemName name) {
         this.name = name;
         this.ordeal = Ordeal.forRecall(Objects.requireNonNullElse(name.seed(), 1L), name.run());
@@ -44,11 +41,13 @@ final class TestRecall {
 
     /// Calls the test method again, stops it where it starts the run that the name identifies, and returns that run's description.
     ///
-    /// @throws InvalidSystemException if its class is missing, or if it fails or ends before that run
+    /// @throws InvalidSystemException if its class is missing, or if it fails or ends before that run, or if it is not
+    ///     the test that the process which has started this simulation has
     static SystemOrdeal recall(SystemName name) {
         try {
             new TestRecall(name).callTest();
         } catch (Reached reached) {
+            requireSameTest(name, reached.test);
             return reached.test;
         } catch (ClassNotFoundException e) {
             throw new InvalidSystemException(
@@ -66,6 +65,41 @@ final class TestRecall {
                 name + " ended without starting that run when it was called in another process");
     }
 
+    private static void requireSameTest(SystemName name, SystemOrdeal test) {
+        String expected = System.getProperty(TestJvm.FINGERPRINTS);
+        if (expected == null) {
+            return;
+        }
+        List<String> differences =
+                JavaTest.findDifferences(TestFingerprints.parse(expected), test.parts.fingerprints);
+        if (!differences.isEmpty()) {
+            throw new InvalidSystemException(
+                    "%s is another test in simulation, where neither JUnit's extensions nor earlier tests have run: it differs in %s. Let the test or its @BeforeEach set the same values each time, mark a field that does not matter to the run as transient, or use another cluster"
+                            .formatted(name, String.join(", ", differences)));
+        }
+    }
+
+    /// Checks that a class needs no arguments from JUnit, nor does one in which it is nested.
+    static void requireNoParameters(Class<?> type) {
+        // The annotation is newer than the oldest JUnit that we support.
+        ReflectionSupport.tryToLoadClass("org.junit.jupiter.api.ClassTemplate")
+                .toOptional()
+                .filter(template ->
+                        AnnotationSupport.isAnnotated(type, template.asSubclass(Annotation.class)))
+                .ifPresent(template -> {
+                    throw new IllegalArgumentException(
+                            "only JUnit can give %s its parameters, so it cannot run in simulation or on the command line: write a test method or a subclass for each value"
+                                    .formatted(type.getSimpleName()));
+                });
+        if (isInner(type)) {
+            requireNoParameters(type.getEnclosingClass());
+        }
+    }
+
+    private static boolean isInner(Class<?> type) {
+        return type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
+    }
+
     private void callTest() throws ClassNotFoundException {
         Class<?> type =
                 Class.forName(
@@ -77,16 +111,17 @@ final class TestRecall {
                         .findFirst()
                         .orElseThrow(() ->
                                 new IllegalArgumentException("it is no method with @OrdealTest"));
+        requireNoParameters(type);
         instantiate(type);
-        for (Object instance : instances) {
+        for (Object instance : ordeal.instances) {
             findMethods(instance.getClass(), BeforeEach.class)
                     .forEach(method -> call(method, instance));
         }
-        call(test, instances.getLast());
+        call(test, ordeal.instances.getLast());
     }
 
     private void instantiate(Class<?> type) {
-        boolean isInner = type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
+        boolean isInner = isInner(type);
         if (isInner) {
             instantiate(type.getEnclosingClass());
         }
@@ -94,9 +129,9 @@ final class TestRecall {
         beforeAll.stream().filter(TestRecall::isStatic).forEach(method -> call(method, null));
         Object instance =
                 isInner
-                        ? ReflectionSupport.newInstance(type, instances.getLast())
+                        ? ReflectionSupport.newInstance(type, ordeal.instances.getLast())
                         : ReflectionSupport.newInstance(type);
-        instances.add(instance);
+        ordeal.instances.add(instance);
         beforeAll.stream()
                 .filter(method -> !isStatic(method))
                 .forEach(method -> call(method, instance));

@@ -129,6 +129,24 @@ final class LifeCycleTest {
         assertThat(failures(WithACleanUp.class, Map.of())).isEmpty();
     }
 
+    static final class WithAnAnswer {
+        private boolean isBroken;
+
+        @RegisterExtension
+        final BeforeEachCallback ask =
+                context -> isBroken = new ProcessBuilder("true").start().waitFor() == 0;
+
+        @OrdealTest(repeatable = true)
+        void passesOnlyWithoutTheExtension() {
+            assertThat(isBroken).isFalse();
+        }
+    }
+
+    @Test
+    void aTestThatDiffersWithoutItsExtensionsIsRefused() {
+        assertThat(failure(WithAnAnswer.class)).hasMessageContaining("WithAnAnswer.isBroken");
+    }
+
     static final class OneInstance {
         private int prepared;
 

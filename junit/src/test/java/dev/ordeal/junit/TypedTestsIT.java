@@ -11,7 +11,9 @@ import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.FaultDefinition.At;
 import dev.ordeal.nemesis.system.FaultStep;
 import dev.ordeal.nemesis.system.Launch;
+import dev.ordeal.results.record.Folders;
 import dev.ordeal.virtual.kernel.Requirements;
+import dev.ordeal.workloads.workload.JavaTest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,6 +22,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,7 +36,12 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests whose system, client, model, checks and faults are objects, against a server that keeps sums in memory.
 @Timeout(600)
@@ -212,6 +220,18 @@ final class TypedTestsIT {
         }
 
         @OrdealTest(seeds = 1)
+        void optional(Ordeal ordeal) {
+            describe(ordeal.system(SUMS))
+                    .fault(
+                            "forget",
+                            Boolean.getBoolean("sums.forgets")
+                                    ? FORGET
+                                    : CLIENT.step("forget", server -> {}))
+                    .cluster("simulation")
+                    .run();
+        }
+
+        @OrdealTest(seeds = 1)
         void searched(Ordeal ordeal) {
             describe(ordeal.system(SUMS))
                     .faults("kill")
@@ -246,17 +266,43 @@ final class TypedTestsIT {
         }
     }
 
+    static final class Extended {
+        private boolean forgets;
+
+        @RegisterExtension final BeforeEachCallback choose = context -> forgets = true;
+
+        @OrdealTest(seeds = 1)
+        void holds(Ordeal ordeal) {
+            describe(ordeal.system(SUMS))
+                    .fault("forget", forgets ? FORGET : CLIENT.step("forget", server -> {}))
+                    .cluster("simulation")
+                    .run();
+        }
+    }
+
+    @ParameterizedClass
+    @ValueSource(booleans = true)
+    static final class Parameterized {
+        @Parameter boolean forgets;
+
+        @OrdealTest(seeds = 1)
+        void holds(Ordeal ordeal) {
+            SystemOrdeal test = describe(ordeal.system(SUMS)).cluster("simulation");
+            (forgets ? test.fault("forget", FORGET) : test).run();
+        }
+    }
+
     @TempDir private Path folder;
 
     @BeforeEach
     void createProject() throws IOException {
         Files.writeString(folder.resolve("sums.pl"), SERVER);
-        System.setProperty(TestJvm.PROJECT, folder.toString());
+        System.setProperty(JavaTest.PROJECT, folder.toString());
     }
 
     @AfterEach
     void leaveProject() {
-        System.clearProperty(TestJvm.PROJECT);
+        System.clearProperty(JavaTest.PROJECT);
     }
 
     private String run(String method, Map<String, String> properties) {
@@ -396,6 +442,53 @@ final class TypedTestsIT {
         assertThat(folder.resolve("left/Inner.twice/seed-1/latest/plan.json"))
                 .content()
                 .contains("Inner#twice/2");
+    }
+
+    @Test
+    void aSimulationRefusesATestThatAnExtensionHasChanged() {
+        needsSimulation();
+        assertThat(UserTests.run(Extended.class, "holds", folder.resolve("left"), Map.of()))
+                .contains("is another test in simulation", "TypedTestsIT$Extended.forgets");
+    }
+
+    @Test
+    void aSimulationRefusesAParameterizedClass() {
+        assertThat(UserTests.run(Parameterized.class, "holds", folder.resolve("left"), Map.of()))
+                .contains("only JUnit can give Parameterized its parameters");
+    }
+
+    @Test
+    void aRecordHasThePropertiesOfItsBuildAndDoesNotPassWithoutThem() throws IOException {
+        needsSimulation();
+        Map<String, String> options =
+                Map.of("sums.forgets", "true", "sums.password", "tr0ub4dor-3x");
+        String found;
+        options.forEach(System::setProperty);
+        try {
+            BuildProperties.remember();
+            found = run("optional", Map.of("ordeal.keep", "true"));
+        } finally {
+            options.keySet().forEach(System::clearProperty);
+            BuildProperties.remember();
+        }
+        assertThat(found)
+                .contains("VIOLATED")
+                .containsPattern(
+                        "to repeat: .* -Dsums.forgets=true.* -Dsums.password=\"\\$SUMS_PASSWORD\"")
+                .containsPattern("to replay: .* -Dsums.forgets=true");
+        Path plan = Path.of(findPlan(found));
+        Path kept =
+                Folders.list(folder.resolve("src/test/resources/ordeal/Users.optional")).getFirst();
+        for (Path file : List.of(plan.resolveSibling("origin.json"), kept)) {
+            assertThat(file)
+                    .content()
+                    .contains("sums.forgets", "sums.password")
+                    .doesNotContain("tr0ub4dor");
+        }
+
+        assertThat(run("optional", Map.of("ordeal.plan", plan.toString())))
+                .contains(
+                        "UNDECIDED", "ran with the system properties sums.forgets, sums.password");
     }
 
     @Test

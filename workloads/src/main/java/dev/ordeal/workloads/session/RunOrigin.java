@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.session;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -11,12 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Where the description and the plugins of a run were, so that it can be repeated from any directory: `origin.json` in its record. Both
 /// are programs, and a record may be somebody else's, so they have a [mark][UserMark].
 ///
 /// @param description empty for a system that has none
-public record RunOrigin(String description, List<String> plugins, String mark) {
+/// @param test null unless the system is that of a Java test
+public record RunOrigin(
+        String description,
+        List<String> plugins,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TestOrigin test,
+        String mark) {
     /// The name of a class loader with the user's plugins.
     public static final String PLUGINS = "plugins";
 
@@ -61,9 +68,10 @@ public record RunOrigin(String description, List<String> plugins, String mark) {
                         : loadedPlugins();
         List<String> plugins = classes.stream().map(Path::toString).toList();
         if (!description.isEmpty() || !plugins.isEmpty()) {
+            TestOrigin test = TestOrigin.of(spec.system()).orElse(null);
             StoredJson.write(
                     directory.resolve(FILE),
-                    new RunOrigin(description, plugins, markOf(description, plugins)));
+                    new RunOrigin(description, plugins, test, markOf(description, plugins, test)));
         }
     }
 
@@ -73,11 +81,14 @@ public record RunOrigin(String description, List<String> plugins, String mark) {
 
     /// Whether this user has made the run, on this machine.
     public boolean belongsToUser() {
-        String own = markOf(description, plugins);
+        String own = markOf(description, plugins, test);
         return !own.isEmpty() && own.equals(mark);
     }
 
-    private static String markOf(String description, List<String> plugins) {
-        return UserMark.ofOrNone("origin\0" + description + "\0" + String.join("\0", plugins));
+    private static String markOf(
+            String description, List<String> plugins, @Nullable TestOrigin test) {
+        String ofTest = test == null ? "" : "\0" + StoredJson.JSON.valueToTree(test);
+        return UserMark.ofOrNone(
+                "origin\0" + description + "\0" + String.join("\0", plugins) + ofTest);
     }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.docker.ContainerLauncher;
 import dev.ordeal.nemesis.system.Systems;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The facet of a system that a JUnit test has put together. A plan names it `test:com.example.EtcdTest#method`, and any process with
@@ -13,6 +14,21 @@ public interface JavaTest {
 
     /// Begins the name of such a system.
     String PREFIX = "test:";
+
+    /// The property with the directory in which the tests were started. A simulation has another working directory.
+    String PROJECT = "ordeal.project";
+
+    static Path projectDirectory() {
+        return Path.of(System.getProperty(PROJECT, "")).toAbsolutePath();
+    }
+
+    /// Returns the names of the parts that have different [fingerprints][#fingerprints] in two calls of a test.
+    static List<String> findDifferences(Map<String, String> one, Map<String, String> other) {
+        return one.keySet().stream()
+                .filter(part -> other.containsKey(part) && !other.get(part).equals(one.get(part)))
+                .sorted()
+                .toList();
+    }
 
     static boolean isName(String system) {
         return system.startsWith(PREFIX);
@@ -41,6 +57,12 @@ public interface JavaTest {
 
     /// The options with which another JVM sees the system properties of the test.
     List<String> jvmOptions();
+
+    /// The system properties that the build has given the test.
+    TestProperties buildProperties();
+
+    /// A digest of each part of the test, by a name for the user. They are the same in every JVM that gets the same test.
+    Map<String, String> fingerprints();
 
     /// Creates what starts the containers of a run; empty if the test leaves that to Ordeal.
     Optional<ContainerLauncher> createLauncher();

@@ -1,6 +1,7 @@
 package dev.ordeal.cli.night;
 
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.cli.run.StoredTests;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.search.regression.Regression;
 import dev.ordeal.search.regression.RegressionFile;
@@ -51,6 +52,7 @@ record StoredPlans(
 
     /// Returns false if the deadline came before a verdict.
     private boolean retest(Turn turn, Path file, Duration budget) throws InterruptedException {
+        StoredTests.prepare(file);
         Regression stored = RegressionFile.read(file);
         Regression planted = stored.with(stored.plan().planting(turn.campaign().bug()));
         Retest retest =

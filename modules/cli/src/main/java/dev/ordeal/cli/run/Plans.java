@@ -66,15 +66,17 @@ public final class Plans {
                 .orElse(stored);
     }
 
+    /// Loads the plugins of a run, and prepares its Java test if it has one.
     static void loadPlugins(Path path, PluginsOption plugins) {
         try {
             plugins.loadThoseOf(directoryOf(file(path)));
+            StoredTests.prepare(file(path));
         } catch (RecordException e) {
             throw new WrongArgument(e);
         }
     }
 
-    private static Path directoryOf(Path plan) {
+    static Path directoryOf(Path plan) {
         return Objects.requireNonNull(plan.toAbsolutePath().getParent());
     }
 

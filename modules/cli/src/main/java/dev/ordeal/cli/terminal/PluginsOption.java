@@ -7,6 +7,8 @@ import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.workloads.session.PluginLoader;
 import dev.ordeal.workloads.session.RunOrigin;
+import dev.ordeal.workloads.session.TestOrigin;
+import dev.ordeal.workloads.workload.TestProperties;
 import dev.ordeal.workloads.workload.Workload;
 import java.io.File;
 import java.io.IOException;
@@ -55,8 +57,12 @@ public final class PluginsOption {
     }
 
     /// Loads the plugins that a run had, unless the user has named some. Of those that are gone, or somebody else's, it only tells.
+    /// The Java test of the user's own run also gets its properties.
     public void loadThoseOf(Path run) {
         RunOrigin origin = RunOrigin.in(run).orElse(null);
+        if (origin != null && origin.test() != null && origin.belongsToUser()) {
+            restore(origin.test());
+        }
         if (origin == null || origin.plugins().isEmpty() || !RunOrigin.loadedPlugins().isEmpty()) {
             return;
         }
@@ -76,6 +82,17 @@ public final class PluginsOption {
             load(paths);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private void restore(TestOrigin test) {
+        test.restore();
+        for (String secret : test.properties().findUnset()) {
+            command.commandLine()
+                    .getErr()
+                    .printf(
+                            "the record lacks the secret property %s: if the test needs it, set the variable %s%n",
+                            secret, TestProperties.variableOf(secret));
         }
     }
 

@@ -271,6 +271,11 @@ public final class Secrets implements SecretSink {
                                 part.matches("[A-Z]?[a-z]{0,16}\\d{0,2}|\\d{1,6}|[A-Z]{1,10}"));
     }
 
+    /// Whether it knows no secret.
+    public synchronized boolean isEmpty() {
+        return values.isEmpty();
+    }
+
     /// A copy that also knows each value in another form.
     public synchronized Secrets withVariants(UnaryOperator<String> variant) {
         Secrets copy = new Secrets();

@@ -13,8 +13,11 @@ import dev.ordeal.workloads.plan.NodeNames;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.RestoredProperties;
 import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.session.SystemSecrets;
+import dev.ordeal.workloads.workload.JavaTest;
+import dev.ordeal.workloads.workload.TestProperties;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,6 +37,7 @@ public final class RegressionFile {
     private static final String ROLES = "roles";
     private static final String FAULTS = "injectedFaults";
     private static final String EXPOSURE = "exposure";
+    private static final String PROPERTIES = "properties";
 
     private RegressionFile() {}
 
@@ -41,6 +45,16 @@ public final class RegressionFile {
     ///
     /// @throws IllegalArgumentException if the plan depends on a secret
     public static void write(Regression regression, Path file) throws IOException {
+        TestProperties properties =
+                JavaTest.named(regression.plan().spec().system())
+                        .map(RestoredProperties::of)
+                        .orElse(TestProperties.NONE);
+        write(regression, properties, file);
+    }
+
+    /// The same for a finding of a Java test that had these properties.
+    public static void write(Regression regression, TestProperties properties, Path file)
+            throws IOException {
         Scenario plan = regression.plan();
         SystemSecrets.register(plan.spec().system());
         MaskedRegression.requireNoneIn(plan);
@@ -56,6 +70,9 @@ public final class RegressionFile {
         }
         json.setAll(PlanJson.toTree(plan));
         NodeNames.rename(json, regression.roles().byNode());
+        if (!properties.equals(TestProperties.NONE)) {
+            json.set(PROPERTIES, StoredJson.JSON.valueToTree(properties));
+        }
 
         Path directory = Files.createDirectories(parent(file)).toRealPath();
         Optional<Path> description = RunOrigin.descriptionOf(plan.spec());
@@ -105,6 +122,34 @@ public final class RegressionFile {
         }
     }
 
+    /// Whether a file is a plan of a Java test. Why it cannot be read is left to [#read(Path)] to say.
+    public static boolean isOfJavaTest(Path file) {
+        try {
+            return JavaTest.isName(readSystem(file));
+        } catch (RecordException e) {
+            return false;
+        }
+    }
+
+    /// Returns the properties of the Java test that found the bug of a regression file; empty if the file is a bare plan.
+    ///
+    /// @throws RecordException with the file and its problem
+    public static Optional<TestProperties> readProperties(Path file) {
+        try {
+            ObjectNode json = PlanJson.parse(file);
+            if (!json.has(EXPECTS)) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    json.has(PROPERTIES)
+                            ? StoredJson.JSON.treeToValue(
+                                    json.get(PROPERTIES), TestProperties.class)
+                            : TestProperties.NONE);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new RecordException("cannot read the plan " + file + ": " + e, e);
+        }
+    }
+
     /// A bare plan names its description as the user typed it, perhaps in another directory.
     private static String systemOf(ObjectNode json, Path directory) {
         String stored = json.path("spec").path("system").asText();
@@ -130,6 +175,7 @@ public final class RegressionFile {
         if (json.get(EXPECTS) instanceof ObjectNode expects) {
             expects.putIfAbsent("victims", expects.arrayNode());
         }
+        json.remove(PROPERTIES);
         BugId expected = take(json, EXPECTS, new TypeReference<BugId>() {});
         List<String> faults = take(json, FAULTS, new TypeReference<List<String>>() {});
         Roles roles = new Roles(take(json, ROLES, new TypeReference<Map<String, String>>() {}));

@@ -1,0 +1,57 @@
+package dev.ordeal.cli.run;
+
+import dev.ordeal.cli.terminal.WrongArgument;
+import dev.ordeal.search.regression.RegressionFile;
+import dev.ordeal.workloads.session.RestoredProperties;
+import dev.ordeal.workloads.session.RunOrigin;
+import dev.ordeal.workloads.session.TestOrigin;
+import dev.ordeal.workloads.workload.TestProperties;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// Prepares this JVM to call the Java test of a stored plan as its build did, and refuses a test that turns out to be another one.
+public final class StoredTests {
+    private StoredTests() {}
+
+    /// Does nothing for the plans of other systems.
+    ///
+    /// @param file a plan in its record, or a regression file
+    public static void prepare(Path file) {
+        if (!RegressionFile.isOfJavaTest(file)) {
+            return;
+        }
+        WrongArgument.ifRefused(() -> {
+            Optional<TestProperties> kept = RegressionFile.readProperties(file);
+            if (kept.isPresent()) {
+                RestoredProperties.restore(kept.get());
+            } else {
+                RunOrigin.in(Plans.directoryOf(file)).ifPresent(StoredTests::prepare);
+            }
+            return file;
+        });
+    }
+
+    private static void prepare(RunOrigin origin) {
+        TestOrigin test = origin.test();
+        if (test == null) {
+            return;
+        }
+        // A property may name a program, so those of somebody else's record are not set.
+        if (!origin.belongsToUser()) {
+            List<String> unset = test.properties().findUnset();
+            WrongArgument.when(
+                    !unset.isEmpty(),
+                    "the run belongs to another user or machine, and its test had the system properties %s: see its origin.json, and pass them as -D options in ORDEAL_JAVA_OPTS",
+                    String.join(", ", unset));
+            return;
+        }
+        test.restore();
+        List<String> differences = test.findDifferences();
+        WrongArgument.when(
+                !differences.isEmpty(),
+                "%s is not the recorded test here: it differs in %s. It has changed, or depends on a JUnit extension or a secret. Run it with its build, as the line \"to replay\" of its failure shows",
+                test.system(),
+                String.join(", ", differences));
+    }
+}
