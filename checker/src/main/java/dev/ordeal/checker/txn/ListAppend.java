@@ -6,9 +6,16 @@ import static dev.ordeal.checker.txn.Transactions.READ_LIST;
 
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.txn.Anomaly.Kind;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /// Infers the order of versions of lists to which transactions only append.
 ///
@@ -16,12 +23,18 @@ import java.util.Map;
 /// other read must be a prefix of it. Committed elements that no read contains come later, in an unknown order, because the longest
 /// read is a prefix of the final list. Nothing else is assumed. If every key has a final read with all elements, the order is
 /// total, and the dependency graph is exactly Adya's.
+///
+/// If two reads contradict each other, which read uncommitted allows, neither is taken for the true one. Each orders its own
+/// committed elements, and the unread elements follow the part on which all agree.
 final class ListAppend extends VersionOrder {
     private static final int[] EMPTY = {};
 
     private final int[][] longest;
     private final int[] longestReader;
     private final boolean[] reported;
+
+    /// For each key, the reads that are no prefix of the longest one.
+    private final Map<Integer, List<int[]>> deviating = new HashMap<>();
 
     /// For each version, the current step when it was last seen, plus one.
     private final int[] lastSeen;
@@ -142,6 +155,9 @@ final class ListAppend extends VersionOrder {
             }
             lastSeen[version] = step + 1;
         }
+        if (!prefix) {
+            deviating.computeIfAbsent(t.key.get(step), key -> new ArrayList<>()).add(list);
+        }
         return prefix;
     }
 
@@ -223,16 +239,22 @@ final class ListAppend extends VersionOrder {
         boolean[] placed = new boolean[t.versionCount()];
         int[] last = new int[t.keyCount()];
         for (int key = 0; key < t.keyCount(); key++) {
-            last[key] = t.initial.get(key);
-            budget.steps(1L + longest[key].length);
-            for (int version : longest[key]) {
-                if (isCommitted(version) && !placed[version]) {
-                    checkOwnOrder(last[key], version);
-                    order(last[key], version);
+            List<int[]> reads = new ArrayList<>();
+            reads.add(keepCommitted(longest[key]));
+            deviating.getOrDefault(key, List.of()).forEach(list -> reads.add(keepCommitted(list)));
+            Set<List<Integer>> ordered = new HashSet<>();
+            for (int[] list : reads) {
+                int earlier = t.initial.get(key);
+                for (int version : list) {
+                    if (reads.size() == 1 || ordered.add(List.of(earlier, version))) {
+                        checkOwnOrder(earlier, version);
+                        order(earlier, version);
+                    }
                     placed[version] = true;
-                    last[key] = version;
+                    earlier = version;
                 }
             }
+            last[key] = findLastUndisputed(key, reads);
         }
         for (int version = 0; version < t.versionCount(); version++) {
             budget.step();
@@ -240,6 +262,24 @@ final class ListAppend extends VersionOrder {
                 order(last[t.keyOf.get(version)], version);
             }
         }
+    }
+
+    private int[] keepCommitted(int[] list) {
+        budget.steps(1L + list.length);
+        return IntStream.of(list).filter(this::isCommitted).distinct().toArray();
+    }
+
+    /// Finds the last version before the first place at which two of these reads differ.
+    private int findLastUndisputed(int key, List<int[]> reads) {
+        int[] all = Collections.max(reads, Comparator.comparingInt(list -> list.length));
+        int length = all.length;
+        for (int[] list : reads) {
+            int place = Arrays.mismatch(list, all);
+            if (place >= 0 && place < list.length) {
+                length = Math.min(length, place);
+            }
+        }
+        return length == 0 ? t.initial.get(key) : all[length - 1];
     }
 
     /// The dependency graph has no edges within a transaction, so the order of a transaction's own appends is checked here. If

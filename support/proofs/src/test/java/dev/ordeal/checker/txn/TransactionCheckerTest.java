@@ -5,6 +5,7 @@ import static dev.ordeal.checker.txn.ConsistencyModel.STRICT_SERIALIZABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.txn.SerialOrders.Txn;
 import dev.ordeal.checker.txn.TransactionChecker.Keys;
@@ -174,6 +175,58 @@ final class TransactionCheckerTest {
             }
         }
         assertThat(accused).isGreaterThan(10_000 / THINNING);
+    }
+
+    /// Of two transactions that overlap, neither is the first. So their numbers must not decide, for example which of two contradicting
+    /// reads is believed.
+    @Test
+    void theVerdictDoesNotDependOnTheOrderOfOverlappingTransactions() {
+        for (int seed = 0; seed < 40_000 / THINNING; seed++) {
+            Random random = new Random(seed);
+            boolean lists = seed % 4 > 0;
+            List<Txn> history = new ArrayList<>();
+            for (Txn t : lists ? contradictingReads(random) : guessedRegisters(random)) {
+                history.add(new Txn(t.process(), t.steps(), t.outcome(), 0, 1));
+            }
+            List<Txn> shuffled = new ArrayList<>(history);
+            Collections.shuffle(shuffled, random);
+            for (ConsistencyModel level : ConsistencyModel.values()) {
+                assertThat(violates(shuffled, lists, level))
+                        .as("seed %s, %s: %s", seed, level, history)
+                        .isEqualTo(violates(history, lists, level));
+            }
+        }
+    }
+
+    private static boolean violates(List<Txn> history, boolean lists, ConsistencyModel level) {
+        Transactions columns = SerialOrders.columns(history);
+        Budget budget = Bounds.defaults().start();
+        TransactionReport report =
+                lists
+                        ? TransactionChecker.listAppend(columns, level, budget)
+                        : TransactionChecker.readWriteRegister(
+                                columns, level.impliedKeys(), level, budget);
+        return report.counts().keySet().stream().anyMatch(level::forbids);
+    }
+
+    /// Transactions that append to two lists, and reads of any of their elements in any order.
+    private static List<Txn> contradictingReads(Random random) {
+        List<Txn> history = new ArrayList<>();
+        List<Object> elements = new ArrayList<>();
+        for (int i = 0, writers = 2 + random.nextInt(2); i < writers; i++) {
+            List<MicroOp> steps = List.of(new MicroOp.Append(0, i), new MicroOp.Append(1, i));
+            Outcome outcome =
+                    random.nextInt(5) > 0 ? Outcome.OK : Outcome.values()[random.nextInt(3)];
+            history.add(new Txn("p" + i, steps, outcome, 0, 1));
+            elements.add(i);
+        }
+        for (int i = 0; i < 3; i++) {
+            Collections.shuffle(elements, random);
+            List<Object> read = List.copyOf(elements.subList(0, 1 + random.nextInt(2)));
+            MicroOp step = new MicroOp.ReadList(random.nextInt(2), read);
+            history.add(new Txn("r" + i, List.of(step), Outcome.OK, 0, 1));
+        }
+        return history;
     }
 
     /// A few transactions with random reads: mostly prefixes of one final order, sometimes anything.
