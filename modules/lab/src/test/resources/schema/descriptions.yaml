@@ -8,6 +8,8 @@ members: {list: [list], add: [add], remove: [remove]}
 docker: {packages: [nodejs]}
 client: [client]
 claims: {register: linearizable, queue: unordered, bank: serializable, list-append: serializable}
+may_lose_commits: true
+lock_expiry: 2s
 log: {failures: [corrupt]}
 chores: {compact: {http: POST /compact}}
 faults:

@@ -18,6 +18,9 @@ public record Bound(Kind kind, String sentence) implements Serializable {
         /// The requested faults would test a mistake, but this system gives it no opportunity.
         UNTESTED_MISTAKE,
 
+        /// The system may lose commits, or no final read can show that it has.
+        UNCHECKED_DURABILITY,
+
         /// The keys of the run never retired, which hides some losses.
         FIXED_KEYS,
 

@@ -15,7 +15,13 @@ public enum Severity {
     INTERNAL_RULE;
 
     private static final Set<String> LOSSES =
-            Set.of(CommitRules.ACKNOWLEDGED, "lost", "lost write", "lost update", "lost element");
+            Set.of(
+                    CommitRules.ACKNOWLEDGED,
+                    "lost",
+                    "lost write",
+                    "lost commit",
+                    "lost update",
+                    "lost element");
 
     /// The severity of what a check has found.
     ///

@@ -7,7 +7,9 @@ import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.data.BankTotals;
+import dev.ordeal.checker.data.Durability;
 import dev.ordeal.checker.data.EventualSet;
+import dev.ordeal.checker.data.HeldLocks;
 import dev.ordeal.checker.data.LockHolders;
 import dev.ordeal.checker.data.OffsetLog;
 import dev.ordeal.checker.data.QueueDelivery;
@@ -46,6 +48,8 @@ final class ComparedTest {
             Map.ofEntries(
                     row("BankSnapshots", "snapshot-isolation bank", "read"),
                     row("BankTotals", BankTotals.NAME, "read"),
+                    row("Durability", Durability.NAME, ""),
+                    row("HeldLocks", HeldLocks.NAME, "acquire"),
                     row("EventualSet", EventualSet.NAME, "read"),
                     row("Invariants", RepeatedAnswers.NAME, "read", Invariants.NAME, ""),
                     row("LinearizableCheck", "linearizable register", "read"),

@@ -4,9 +4,11 @@ import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.data.KnownOperations;
+import dev.ordeal.checker.data.LockExpiry;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Import;
 import dev.ordeal.checker.history.InModelsWords;
+import dev.ordeal.checker.judge.HistoryChecks;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
 import dev.ordeal.checker.txn.ConsistencyModel;
@@ -33,6 +35,8 @@ public final class HistoryAssert {
     private Bounds bounds = Bounds.defaults().withExplainTime(Duration.ofSeconds(2));
 
     private @Nullable Path page;
+    private boolean mayLoseCommits;
+    private LockExpiry lockExpiry = LockExpiry.UNSTATED;
 
     HistoryAssert(History history) {
         this.history = history;
@@ -47,6 +51,18 @@ public final class HistoryAssert {
     /// Says what answers mean, as `--answers` does: `"cas=0:done,incr=old"`.
     public HistoryAssert answers(String... rules) {
         how = how.withAnswers(rules);
+        return this;
+    }
+
+    /// Says that the system may lose commits, so that the final reads of transactions need not show them.
+    public HistoryAssert mayLoseCommits() {
+        mayLoseCommits = true;
+        return this;
+    }
+
+    /// Says when a lock may end without a release, for `passes("lock")`.
+    public HistoryAssert lockExpiry(LockExpiry expiry) {
+        lockExpiry = expiry;
         return this;
     }
 
@@ -128,7 +144,8 @@ public final class HistoryAssert {
     }
 
     JudgedRun judge(String check) {
-        return JudgedRun.history(inWordsOf(check), check, page, new Judge(), bounds);
+        List<String> checks = HistoryChecks.of(mayLoseCommits, lockExpiry).select(check, history);
+        return JudgedRun.history(inWordsOf(check), checks, page, new Judge(), bounds);
     }
 
     /// What a test recorded has the names of its own operations, as files have.

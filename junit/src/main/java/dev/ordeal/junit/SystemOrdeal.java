@@ -2,6 +2,7 @@ package dev.ordeal.junit;
 
 import dev.ordeal.checker.Check;
 import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.data.LockExpiry;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.nemesis.client.Operation;
@@ -102,6 +103,19 @@ public final class SystemOrdeal {
     /// `stale-reads`. By default it is what the system claims, or else `linearizable`, and `serializable` for transactions.
     public SystemOrdeal claim(String level) {
         parts.claim = level;
+        return this;
+    }
+
+    /// Says that the system may lose acknowledged transactions, as asynchronous replication does in a failover. Their durability is
+    /// then not checked, and the verdict says so.
+    public SystemOrdeal mayLoseCommits() {
+        parts.mayLoseCommits = true;
+        return this;
+    }
+
+    /// Says when a lock may end without a release. Without that, a second grant of a held lock is undecided.
+    public SystemOrdeal lockExpiry(LockExpiry expiry) {
+        parts.lockExpiry = expiry;
         return this;
     }
 

@@ -2,6 +2,7 @@ package dev.ordeal.junit;
 
 import dev.ordeal.checker.Check;
 import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.data.LockExpiry;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.docker.ContainerLauncher;
@@ -41,6 +42,8 @@ final class TestParts implements JavaTest {
     @Nullable Function<Draw, Operation> generator;
     @Nullable String finalOperation;
     @Nullable String claim;
+    boolean mayLoseCommits;
+    @Nullable LockExpiry lockExpiry;
     @Nullable Model<?> model;
     final List<Check> checks = new ArrayList<>();
 
@@ -60,6 +63,8 @@ final class TestParts implements JavaTest {
         return client == null
                 && testWorkload().isEmpty()
                 && claim == null
+                && !mayLoseCommits
+                && lockExpiry == null
                 && model == null
                 && checks.isEmpty()
                 && faults.isEmpty()
@@ -126,6 +131,15 @@ final class TestParts implements JavaTest {
 
     /// Returns the claims of a system under this test. They name the workload, since the test has supplied what it needs.
     Claims adjustClaims(Claims ofSystem) {
+        Claims claims = adjustWorkloads(ofSystem);
+        return new Claims(
+                claims.levels(),
+                claims.lacking(),
+                mayLoseCommits || ofSystem.mayLoseCommits(),
+                Objects.requireNonNullElse(lockExpiry, ofSystem.lockExpiry()));
+    }
+
+    private Claims adjustWorkloads(Claims ofSystem) {
         Workload workload = workload();
         if (client == null && claim == null && testWorkload().isEmpty()) {
             return ofSystem;

@@ -45,6 +45,10 @@ public abstract class DataRules {
         open.add(why.formatted(parts));
     }
 
+    final boolean hasDoubt() {
+        return !open.isEmpty();
+    }
+
     /// Keeps the check from being valid because of an answer that it cannot use. Only the first one is named.
     final void notUnderstood(int operation, String expected) {
         if (!hasUnclearAnswer) {

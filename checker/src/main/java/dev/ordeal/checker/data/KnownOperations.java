@@ -63,6 +63,7 @@ public final class KnownOperations {
         return switch (plain) {
             case EventualSet.NAME -> EventualSet.WORDS;
             case OffsetLog.NAME -> OffsetLog.WORDS;
+            case LockHolders.NAME -> ofModel(LinearizableCheck.PREFIX + plain);
             default -> model(plain).map(Model::vocabulary).orElse(Vocabulary.NONE);
         };
     }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// Two processes never hold a lock at the same time, and fencing tokens increase.
 ///
 /// A process certainly held the lock from the end of its acquire to the beginning of its release, if the release succeeded, because
-/// the system then confirmed it. If the release was refused or has no response, the lease may have expired earlier, and nothing
-/// follows. O(operations · log operations).
+/// the system then confirmed it. If the release was refused or has no response, the lease may have expired earlier, and only
+/// [HeldLocks] can tell. O(operations · log operations).
 public final class LockHolders extends DataRules {
     public static final String NAME = "lock";
 
@@ -51,13 +51,13 @@ public final class LockHolders extends DataRules {
             Lock lock = locks.computeIfAbsent(history.keyId(i), id -> new Lock());
             boolean ok = history.outcome(i) == Outcome.OK;
             switch (history.f(i)) {
-                case "acquire" -> {
+                case "acquire", "lock" -> {
                     if (ok) {
                         lock.acquires.add(i);
                         lock.held.put(history.processId(i), i);
                     }
                 }
-                case "release" -> {
+                case "release", "unlock" -> {
                     Integer acquire = lock.held.remove(history.processId(i));
                     if (ok
                             && acquire != null
@@ -148,7 +148,8 @@ public final class LockHolders extends DataRules {
 
     private @Nullable Long token(int acquire) {
         int result = history.resultId(acquire);
-        boolean known = result != Values.NONE && result != Values.ABSENT;
+        // A recorded answer may repeat the owner.
+        boolean known = result > Values.ABSENT && result != history.argumentId(acquire);
         return known && history.values().get(result) instanceof Long token ? token : null;
     }
 }

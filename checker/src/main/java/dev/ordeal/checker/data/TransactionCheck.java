@@ -14,10 +14,8 @@ import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.bounds.Budget;
-import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.txn.Anomaly;
 import dev.ordeal.checker.txn.ConsistencyModel;
-import dev.ordeal.checker.txn.MissingCommits;
 import dev.ordeal.checker.txn.TransactionChecker.Keys;
 import dev.ordeal.checker.txn.TransactionReport;
 import dev.ordeal.checker.txn.Transactions;
@@ -81,23 +79,12 @@ public record TransactionCheck(String name, ConsistencyModel model, boolean list
         }
         return new Finding(name, verdict, Rule.of(Rule.Kind.ANOMALY, kinds), details)
                 .comparing(Compared.of(report.transactions(), Unit.TRANSACTION))
-                .withWarnings(
+                .withBounds(
                         lists && verdict instanceof Verdict.Valid
-                                ? describeMissingCommits(transactions)
+                                ? Durability.findUnawaitedAppends(run, transactions, budget)
+                                        .stream()
+                                        .toList()
                                 : List.of());
-    }
-
-    private List<String> describeMissingCommits(Transactions transactions) {
-        List<Integer> missing = MissingCommits.findIn(transactions);
-        if (missing.isEmpty()) {
-            return List.of();
-        }
-        return List.of(
-                "the final reads lack the appends of %s, such as T%s: commits were lost, or all nodes that answered lag. The level %s allows both; strong-snapshot-isolation and strict-serializable do not"
-                        .formatted(
-                                Plural.of(missing.size(), "committed transaction"),
-                                missing.getFirst(),
-                                model.title()));
     }
 
     /// Judges registers by the requested order of each key's versions first. If that shows no forbidden anomaly, it uses the order

@@ -291,6 +291,11 @@ public final class History {
         return columns.outcome[i] == HistoryBuilder.OBSERVED;
     }
 
+    /// Whether its file marks it as a final read, as Jepsen's `:final? true` does.
+    public boolean isMarkedFinal(int i) {
+        return columns.markedFinal.get(i);
+    }
+
     public long invokedNanos(int i) {
         return columns.invoked[i];
     }

@@ -3,6 +3,7 @@ package dev.ordeal.checker.history;
 import dev.ordeal.checker.answers.Fields;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,9 @@ public final class HistoryBuilder {
 
         /// For operations with responses, the time of their completion, also of an unknown one.
         long[] ended = new long[0];
+
+        /// The operations that their file marks as final reads.
+        final BitSet markedFinal = new BitSet();
 
         /// The line of each return in its file, until the answers are read.
         int[] line = new int[0];

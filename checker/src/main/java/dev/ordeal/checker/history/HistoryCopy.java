@@ -35,6 +35,7 @@ class HistoryCopy {
         if (history.version(i) != History.NO_VERSION) {
             copy.version(operation, history.version(i));
         }
+        copy.columns.markedFinal.set(operation, history.isMarkedFinal(i));
         copy.responses(operation, history.responses(i), history.endedNanos(i));
         if (history.outcome(i) == Outcome.UNKNOWN) {
             copy.unknown(now, process, history.error(i));

@@ -7,6 +7,7 @@ import dev.ordeal.checker.answers.UserRules;
 import dev.ordeal.checker.migration.HistoryMigration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,6 +22,9 @@ final class HistoryLines {
     private static final long MAX_INDEXED_SLIP_NANOS = 1_000_000_000;
 
     private static final Set<String> READS = Set.of("read", "get");
+
+    /// The fields with which Jepsen's tests mark their final reads.
+    static final List<String> FINAL_MARKS = List.of("final?", "final-read?");
 
     /// What stands in a line. Numbers are those of the builder's values, names and processes.
     static final class Line {
@@ -149,6 +153,7 @@ final class HistoryLines {
             builder.nemesis(NemesisCodec.read(time, f, details));
             return;
         }
+        boolean isFinal = takeFinalMark(line);
         Responses responses = takeResponses(line, invokes);
         if (invokes && line.version >= 0) {
             line.other("version", line.version);
@@ -194,6 +199,9 @@ final class HistoryLines {
                         ? builder.invoke(time, line.process, line.f, line.key, line.value)
                         : complete(line, time, type, f);
         builder.line(operation, line.number);
+        if (isFinal) {
+            columns.markedFinal.set(operation);
+        }
         builder.responses(operation, responses, time);
         if (others != null && !invokes) {
             columns.others.put(operation, shared.computeIfAbsent(others, first -> first));
@@ -235,6 +243,20 @@ final class HistoryLines {
         }
         line.value = values.of(whole);
         line.result = Values.NONE;
+    }
+
+    private static boolean takeFinalMark(Line line) {
+        if (line.others == null) {
+            return false;
+        }
+        boolean isFinal = false;
+        for (String mark : FINAL_MARKS) {
+            isFinal |= Boolean.TRUE.equals(line.others.remove(mark));
+        }
+        if (line.others.isEmpty()) {
+            line.others = null;
+        }
+        return isFinal;
     }
 
     private Responses takeResponses(Line line, boolean invokes) {

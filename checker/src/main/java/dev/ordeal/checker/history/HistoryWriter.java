@@ -132,10 +132,27 @@ public final class HistoryWriter implements HistoryLog, AutoCloseable {
         String name = invokes ? it.command() : null;
         String error = invokes ? null : it.error();
         Object version = invokes ? null : known(history.version(it.index()));
+        Object isFinal = invokes && history.isMarkedFinal(it.index()) ? true : null;
         responses = invokes ? Responses.NONE : history.responses(it.index());
         line(
-                nanos, process, type, it.f(), "key", it.key(), "value", value, "node", node,
-                "command", name, "error", error, "version", version);
+                nanos,
+                process,
+                type,
+                it.f(),
+                "key",
+                it.key(),
+                "value",
+                value,
+                "node",
+                node,
+                "command",
+                name,
+                "error",
+                error,
+                "version",
+                version,
+                HistoryLines.FINAL_MARKS.getFirst(),
+                isFinal);
     }
 
     private static @Nullable Object known(long version) {

@@ -16,7 +16,7 @@ public final class JepsenEvents {
     /// The fields that are used, and others that Jepsen writes.
     private static final Set<String> FIELDS =
             Set.of(
-                    "type,process,f,value,result,time,index,key,error,node,command,version,exception,debug,final?"
+                    "type,process,f,value,result,time,index,key,error,node,command,version,exception,debug"
                             .split(",", -1));
 
     private final HistoryLines lines;

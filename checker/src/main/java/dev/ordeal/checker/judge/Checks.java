@@ -12,7 +12,9 @@ import dev.ordeal.checker.data.BankSnapshots;
 import dev.ordeal.checker.data.BankTotals;
 import dev.ordeal.checker.data.DataRules;
 import dev.ordeal.checker.data.DoubtfulAnswers;
+import dev.ordeal.checker.data.Durability;
 import dev.ordeal.checker.data.EventualSet;
+import dev.ordeal.checker.data.HeldLocks;
 import dev.ordeal.checker.data.KnownOperations;
 import dev.ordeal.checker.data.LinearizableCheck;
 import dev.ordeal.checker.data.LockHolders;
@@ -57,6 +59,8 @@ public final class Checks {
             case QueueDelivery.NAME, QueueDelivery.AT_LEAST_ONCE ->
                     data(name, (history, budget) -> new QueueDelivery(name, history, budget));
             case LockHolders.NAME -> data(name, LockHolders::new);
+            case Durability.NAME -> one(name, Durability::check).map(Checks::ofClients);
+            case Durability.WAIVED -> one(name, (run, budget) -> Durability.waive());
             case BankTotals.NAME -> data(name, BankTotals::new);
             case EventualSet.NAME -> data(name, EventualSet::new);
             case OffsetLog.NAME -> data(name, OffsetLog::new);
@@ -83,6 +87,7 @@ public final class Checks {
                             .or(() -> StaleReadsCheck.named(name))
                             .or(() -> TransactionCheck.named(name))
                             .or(() -> bankSnapshots(name))
+                            .or(() -> heldLocks(name))
                             .map(Checks::ofClients)
                             .or(() -> foreign(name));
         };
@@ -104,6 +109,12 @@ public final class Checks {
                                 name,
                                 (run, budget) ->
                                         new BankSnapshots(bank, run.history(), budget).check()));
+    }
+
+    private static Optional<Check> heldLocks(String name) {
+        return HeldLocks.expiryOf(name)
+                .flatMap(expiry ->
+                        one(name, (run, budget) -> new HeldLocks(expiry, run, budget).check()));
     }
 
     private Check readBack(ReadBack data) {

@@ -130,7 +130,10 @@ public record Bank(String name, Bank.Accounts initial, boolean overdraft)
     /// The argument of a `transfer`.
     public record Transfer(String from, String to, long amount) {
         public static Transfer of(Call call) {
-            Object given = call.argument();
+            return of(call.argument());
+        }
+
+        public static Transfer of(@Nullable Object given) {
             if (!(given instanceof Map<?, ?> order)
                     || !(order.get("amount") instanceof Long amount)
                     || order.get("from") == null

@@ -237,6 +237,11 @@ public final class Transactions {
         return keys.size();
     }
 
+    /// The id of a key among the values of the history.
+    int keyId(int key) {
+        return keys.get(key);
+    }
+
     int versionCount() {
         return keyOf.size();
     }

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,40 +67,6 @@ final class TransactionCheckTest {
                 """
                         .formatted(completed);
         assertThat(judge("serializable list-append", lines).verdict().label()).isEqualTo(label);
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    x | [1]   | 1 committed transaction, such as T1
-                    x | null  | 2 committed transactions, such as T0
-                    x | [1,2] |
-                    y | null  |
-                    """)
-    void aWeakLevelWarnsOfCommitsThatTheFinalReadsLack(
-            String key, String list, @Nullable String warning) throws Exception {
-        String lines =
-                """
-                {"index":0,"time":0,"process":1,"type":"invoke","f":"txn","value":[["append","x",1]]}
-                {"index":1,"time":1,"process":1,"type":"ok","f":"txn","value":[["append","x",1]]}
-                {"index":2,"time":2,"process":1,"type":"invoke","f":"txn","value":[["append","x",2]]}
-                {"index":3,"time":3,"process":1,"type":"ok","f":"txn","value":[["append","x",2]]}
-                {"index":4,"time":4,"process":"nemesis","type":"info","f":"phase","value":{"phase":"final"}}
-                {"index":5,"time":5,"process":2,"type":"invoke","f":"txn","value":[["r","%s",null]]}
-                {"index":6,"time":6,"process":2,"type":"ok","f":"txn","value":[["r","%1$s",%2$s]]}
-                """
-                        .formatted(key, list);
-
-        Finding finding = judge("serializable list-append", lines);
-
-        assertThat(finding.verdict()).isInstanceOf(Verdict.Valid.class);
-        if (warning == null) {
-            assertThat(finding.details().warnings()).isEmpty();
-        } else {
-            assertThat(finding.details().warnings()).singleElement().asString().contains(warning);
-        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.simulated;
 
+import dev.ordeal.checker.data.LockExpiry;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,11 @@ public interface SimulatedSystem {
     /// The consistency level that it claims for a workload, if there is no [TestedSystem] that says so.
     default Optional<String> level(String workload) {
         return Optional.empty();
+    }
+
+    /// When its locks expire, if there is no [TestedSystem] that says so.
+    default LockExpiry lockExpiry() {
+        return LockExpiry.UNSTATED;
     }
 
     /// The default tuning.

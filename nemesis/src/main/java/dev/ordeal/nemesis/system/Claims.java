@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.checker.data.LockExpiry;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,13 @@ import java.util.TreeSet;
 ///
 /// @param levels for each kind of data, which is the name of a workload: `register`
 /// @param lacking operations that the system does not have, such as `cas`; plans replace them by a change
-public record Claims(SortedMap<String, String> levels, SortedSet<String> lacking) {
+/// @param mayLoseCommits whether acknowledged transactions may vanish, so that their durability is not checked
+/// @param lockExpiry when a lock may end without a release
+public record Claims(
+        SortedMap<String, String> levels,
+        SortedSet<String> lacking,
+        boolean mayLoseCommits,
+        LockExpiry lockExpiry) {
     /// Every operation takes effect at one moment between its call and its return.
     public static final String LINEARIZABLE = "linearizable";
 
@@ -34,13 +41,27 @@ public record Claims(SortedMap<String, String> levels, SortedSet<String> lacking
         lacking = Collections.unmodifiableSortedSet(new TreeSet<>(lacking));
     }
 
+    public Claims(SortedMap<String, String> levels, SortedSet<String> lacking) {
+        this(levels, lacking, false, LockExpiry.UNSTATED);
+    }
+
     public Claims(SortedMap<String, String> levels) {
         this(levels, new TreeSet<>());
     }
 
     /// The same claims for a system without these operations.
     public Claims without(String... operations) {
-        return new Claims(levels, new TreeSet<>(List.of(operations)));
+        return new Claims(levels, new TreeSet<>(List.of(operations)), mayLoseCommits, lockExpiry);
+    }
+
+    /// The same claims for a system that may lose acknowledged transactions, as asynchronous replication does in a failover.
+    public Claims losingCommits() {
+        return new Claims(levels, lacking, true, lockExpiry);
+    }
+
+    /// The same claims for a system whose locks expire in this way.
+    public Claims withLockExpiry(LockExpiry expiry) {
+        return new Claims(levels, lacking, mayLoseCommits, expiry);
     }
 
     public static Claims linearizable(String... kinds) {
@@ -55,7 +76,7 @@ public record Claims(SortedMap<String, String> levels, SortedSet<String> lacking
     public Claims and(String kind, String level) {
         SortedMap<String, String> more = new TreeMap<>(levels);
         more.put(kind, level);
-        return new Claims(more, lacking);
+        return new Claims(more, lacking, mayLoseCommits, lockExpiry);
     }
 
     /// Whether [#STALE_READS] can be claimed for this kind of data.

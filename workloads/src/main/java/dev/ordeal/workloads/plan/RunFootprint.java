@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.plan;
 
+import dev.ordeal.checker.data.Durability;
 import dev.ordeal.workloads.workload.KeyLifetime;
 import java.time.Duration;
 import java.util.Optional;
@@ -83,7 +84,8 @@ public record RunFootprint(
 
     private Bytes ofChecks() {
         Bytes sum = new Bytes(0, 0, 0);
-        if (spec.staleReadsCheck(claim).isPresent()) {
+        if (spec.staleReadsCheck(claim).isPresent()
+                || spec.checks(claim).contains(Durability.NAME)) {
             sum = sum.plus(LAGGING_READS);
         }
         if (spec.checks(claim).contains("commit")) {

@@ -6,9 +6,12 @@ import dev.ordeal.applicationchecks.serial.SerialCheck;
 import dev.ordeal.applicationchecks.serial.VersionCheck;
 import dev.ordeal.checker.Check;
 import dev.ordeal.checker.CheckRole;
+import dev.ordeal.checker.data.Durability;
+import dev.ordeal.checker.data.HeldLocks;
 import dev.ordeal.checker.data.StaleReadsCheck;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.simulated.SimulatedSystem;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.Claims;
@@ -232,7 +235,33 @@ public record RunSpec(
                 .or(() ->
                         SimulatedSystems.named(system()).flatMap(it -> it.level(workload().name())))
                 .map(workload()::checks)
-                .orElseGet(workload()::checks);
+                .orElseGet(workload()::checks)
+                .stream()
+                .map(this::fitToClaims)
+                .toList();
+    }
+
+    /// Replaces a check of the workload by the one for what the system states about its commits and its locks.
+    private String fitToClaims(String check) {
+        return switch (check) {
+            case Durability.NAME ->
+                    findClaims().filter(Claims::mayLoseCommits).isPresent()
+                            ? Durability.WAIVED
+                            : check;
+            case HeldLocks.NAME ->
+                    findClaims()
+                            .map(Claims::lockExpiry)
+                            .or(() ->
+                                    SimulatedSystems.named(system())
+                                            .map(SimulatedSystem::lockExpiry))
+                            .map(HeldLocks::name)
+                            .orElse(check);
+            default -> check;
+        };
+    }
+
+    private Optional<Claims> findClaims() {
+        return KnownSystems.named(system()).map(TestedSystem::claims);
     }
 
     Optional<String> staleReadsCheck(String claim) {

@@ -4,6 +4,7 @@ import dev.ordeal.applicationchecks.serial.Purpose;
 import dev.ordeal.applicationchecks.serial.SerialCheck;
 import dev.ordeal.applicationchecks.serial.VersionCheck;
 import dev.ordeal.checker.CheckRole;
+import dev.ordeal.checker.data.Durability;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
@@ -130,10 +131,15 @@ public record Scenario(
         return spec.staleReadsCheck(rules.judging().claim());
     }
 
+    public boolean checksDurability() {
+        return checks().contains(Durability.NAME);
+    }
+
     /// Whether the final reads ask every node, until each key has settled. Nodes that record their logs are compared
     /// by those.
     public boolean settlesFinalReads() {
         return staleReadsCheck().isPresent()
+                || checksDurability()
                 || (Claims.readsMayLag(spec.workload().name()) && !spec.nodesRecordElections());
     }
 

@@ -18,6 +18,7 @@ import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.judge.HistoryChecks;
 import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
@@ -281,7 +282,13 @@ public record JudgedRun(
     /// @throws IllegalArgumentException if the history has operations that the check does not know
     public static JudgedRun history(
             History history, String check, @Nullable Path page, Judge judge, Bounds bounds) {
-        return history(history, check, List.of(), page, judge, bounds, TextReport::ofHistory);
+        return history(history, HistoryChecks.DEFAULT.select(check, history), page, judge, bounds);
+    }
+
+    /// The same for exactly these checks.
+    public static JudgedRun history(
+            History history, List<String> checks, @Nullable Path page, Judge judge, Bounds bounds) {
+        return history(history, checks, List.of(), page, judge, bounds, TextReport::ofHistory);
     }
 
     /// The same for a check that has no registered name.
@@ -289,7 +296,7 @@ public record JudgedRun(
             History history, Check check, @Nullable Path page, Bounds bounds) {
         return history(
                 history,
-                check.name(),
+                List.of(check.name()),
                 List.of(check),
                 page,
                 new Judge(),
@@ -299,10 +306,10 @@ public record JudgedRun(
 
     /// The same for a row of a table: its text is only the sentence of the verdict.
     public static JudgedRun historyInOneLine(
-            History history, String check, @Nullable Path page, Judge judge, Bounds bounds) {
+            History history, List<String> checks, @Nullable Path page, Judge judge, Bounds bounds) {
         return history(
                 history,
-                check,
+                checks,
                 List.of(),
                 page,
                 judge,
@@ -312,7 +319,7 @@ public record JudgedRun(
 
     private static JudgedRun history(
             History history,
-            String check,
+            List<String> checks,
             List<Check> ownChecks,
             @Nullable Path page,
             Judge judge,
@@ -322,11 +329,13 @@ public record JudgedRun(
                 new RunRecord(
                         history,
                         List.of(),
-                        List.of(check),
+                        checks,
                         Expectations.none(),
                         RecordState.unknown(),
                         ownChecks);
-        Judgement judgement = new Judgement(List.of(judge.check(check, run, bounds)));
+        Judgement judgement =
+                new Judgement(
+                        checks.stream().map(check -> judge.check(check, run, bounds)).toList());
         Thread.interrupted();
         if (page != null) {
             Folders.write(page, HtmlReport.of(null, history, List.of(), judgement));

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.data.Durability;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Claims;
@@ -35,7 +36,9 @@ public record Bank() implements ReadEverywhere {
 
     @Override
     public List<String> checks(String level) {
-        return level.equals(Claims.LINEARIZABLE) ? checks() : List.of("bank", "progress");
+        return level.equals(Claims.LINEARIZABLE)
+                ? checks()
+                : List.of("bank", Durability.NAME, "progress");
     }
 
     @Override
@@ -66,7 +69,7 @@ public record Bank() implements ReadEverywhere {
         return Operation.transfer(key, back ? first : last, back ? last : first, 1);
     }
 
-    /// A lost transfer keeps the total, so only linearizability shows it.
+    /// A lost transfer keeps the total, and one of unknown outcome may stand in for it. So only linearizability is certain to show it.
     @Override
     public List<Mistake> mistakes(List<String> checks) {
         return checks.equals(checks())

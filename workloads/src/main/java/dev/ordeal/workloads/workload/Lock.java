@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.data.HeldLocks;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
@@ -21,7 +22,7 @@ public record Lock() implements OwnWorkload {
 
     @Override
     public Traits traits() {
-        List<String> checks = List.of("lock", "progress");
+        List<String> checks = List.of("lock", HeldLocks.NAME, "progress");
         return new Traits(
                 "lock",
                 "locks: acquire and release by the same client; some clients hold a lock longer than a lease",

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.data.Durability;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.Operation.Step;
@@ -11,7 +12,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// A workload of transactions. Each has a few steps that read or change a key. The judge checks the isolation level that the
-/// system claims.
+/// system claims, and that commits are durable.
 ///
 /// Only a few keys are in use at a time, and each only for a while. So many transactions conflict, and lists stay short.
 ///
@@ -52,7 +53,7 @@ record Transactions(String name, String description, String writes)
 
     @Override
     public List<String> checks(String level) {
-        return List.of(level + " " + name, "progress");
+        return List.of(level + " " + name, Durability.NAME, "progress");
     }
 
     @Override
@@ -101,8 +102,12 @@ record Transactions(String name, String description, String writes)
             mistakes.addAll(List.of(Mistake.OWN_WRITE_UNSEEN, Mistake.LOST_UPDATE));
         }
         // At other levels, a read may be ordered before a write that was acknowledged earlier.
-        if (level.matches("(strict|strong)-(serializable|snapshot-isolation) .*")) {
+        boolean followsRealTime =
+                level.matches("(strict|strong)-(serializable|snapshot-isolation) .*");
+        if (followsRealTime) {
             mistakes.addAll(Mistake.OF_READS);
+        }
+        if (followsRealTime || checks.contains(Durability.NAME)) {
             mistakes.addAll(Mistake.OF_WRITES);
         }
         return mistakes;

@@ -49,8 +49,8 @@ enum Mutant {
     REFUSED_TRANSFER_CREDITS(Mistake.OVERDRAFT, "none", "bank"),
     ACQUIRE_ALWAYS_GRANTS(Mistake.LOCK_GRANTED_TWICE, "none", "lock"),
 
-    /// It behaves like a lease of no length, so it breaks no promise. Its runs must be undecided.
-    ACQUIRE_STEALS(Mistake.LOCK_GRANTED_TWICE, "none", ""),
+    /// It behaves like a lease of no length, so only the stated lease shows it.
+    ACQUIRE_STEALS(Mistake.LOCK_GRANTED_TWICE, "none", "lock"),
 
     ACQUIRE_REPEATS_TOKEN(null, "none", "lock"),
     RELEASE_NEVER_COMPARES(null, "none", "lock"),

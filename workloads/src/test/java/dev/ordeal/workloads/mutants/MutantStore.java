@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.mutants;
 
+import dev.ordeal.checker.data.LockExpiry;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
@@ -75,7 +76,8 @@ public class MutantStore implements SimulatedSystem, TestedSystem {
         return Claims.linearizable(
                         Workload.all().stream().map(Workload::name).toArray(String[]::new))
                 .and("list-append", "strict-serializable")
-                .and("rw-register", "strict-serializable");
+                .and("rw-register", "strict-serializable")
+                .withLockExpiry(LockExpiry.lease(Duration.ofNanos(StoreData.LEASE_NANOS)));
     }
 
     @Override

@@ -2,13 +2,19 @@ package dev.ordeal.workloads.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.data.Durability;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.checker.reach.Premise;
 import dev.ordeal.checker.reach.TestedMistake;
 import dev.ordeal.workloads.mutants.MutantRun.Setting;
 import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.Judging;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.ProbePlan;
 import dev.ordeal.workloads.plan.ProbePlanner;
@@ -20,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -109,11 +116,59 @@ final class MutantsTest {
     }
 
     @Test
-    void aLockThatNeverRefusesIsUndecided() {
-        Judgement judgement = shortRun(Mutant.ACQUIRE_STEALS, "lock", "none").run();
+    void aLockThatNeverRefusesBreaksItsLeaseAndIsUndecidedWithoutOne() {
+        Scenario plan = shortRun(Mutant.ACQUIRE_STEALS, "lock", "none").plan();
+        RunRecord stated = MutantRun.record(plan);
+        RunRecord unstated =
+                new RunRecord(
+                        stated.history(),
+                        List.of(),
+                        plan.spec().workload().checks(),
+                        stated.expectations());
 
+        assertThat(new Judge().judge(stated, Bounds.defaults()).verdict().sentence())
+                .startsWith("second grant");
+        Judgement judgement = new Judge().judge(unstated, Bounds.defaults());
         assertThat(judgement.verdict()).isInstanceOf(Verdict.Undecided.class);
         assertThat(judgement.mistakes()).allMatch(TestedMistake::isLacking);
+    }
+
+    @Test
+    void aLeaseMayEndEarlyAfterAClockFault() {
+        MutantRun run =
+                new MutantRun(Mutant.NONE, "lock", ALL_FAULTS + ",clock", Setting.TWO_SECONDS, 39);
+
+        assertThat(run.run().verdict()).isInstanceOf(Verdict.Valid.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "list-append, NONE, 'partition,kill,pause,power'",
+        "rw-register, NONE, 'partition,kill,pause,power'",
+        "bank, NONE, 'partition,kill,pause,power'",
+        "list-append, FOLLOWER_READS_LOCALLY, partition",
+        "list-append, NEVER_SYNCS, power",
+        "rw-register, NEVER_SYNCS, power",
+        "list-append, LEADER_ACKNOWLEDGES_AT_ONCE, partition",
+        "rw-register, LEADER_ACKNOWLEDGES_AT_ONCE, partition",
+        "bank, LEADER_ACKNOWLEDGES_AT_ONCE, partition"
+    })
+    void aWeakLevelAllowsStaleReadsButNoLostCommits(String workload, Mutant mutant, String faults) {
+        boolean losesCommits = Mistake.OF_WRITES.stream().anyMatch(each -> each == mutant.mistake);
+
+        Judgement judgement =
+                shortRun(mutant, workload, faults)
+                        .run(plan -> {
+                            Judging weak = plan.rules().judging().claiming("read-committed");
+                            return new ProbePlanner(plan.withRules(plan.rules().with(weak)))
+                                    .addProbes(FaultPace.USUAL, /* hasFixedKeys= */ false);
+                        });
+
+        if (losesCommits) {
+            assertThat(judgement.violated()).extracting(Finding::check).contains(Durability.NAME);
+        } else {
+            assertThat(judgement.verdict()).isInstanceOf(Verdict.Valid.class);
+        }
     }
 
     @Test

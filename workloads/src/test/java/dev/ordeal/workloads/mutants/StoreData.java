@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// The state machine of the [MutantStore]: it applies the operations of all built-in workloads. The states of keys are immutable.
 final class StoreData {
     private static final Completion REFUSED = new Completion.Refused(Completion.NO_VERSION);
-    private static final long LEASE_NANOS = 2_000_000_000L;
+    static final long LEASE_NANOS = 2_000_000_000L;
 
     private record Lock(String owner, long token, long sinceNanos) {}
 

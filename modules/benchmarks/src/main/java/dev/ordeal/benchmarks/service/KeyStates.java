@@ -16,7 +16,7 @@ final class KeyStates {
 
     final Map<String, Object> byKey = new HashMap<>();
 
-    private record Lock(String owner, long token, long sinceNanos) {
+    record Lock(String owner, long token, long sinceNanos) {
         static final long LEASE_NANOS = 2_000_000_000L;
     }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.benchmarks.service;
 
+import dev.ordeal.checker.data.LockExpiry;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
@@ -46,6 +47,11 @@ public final class MemoryStore implements SimulatedSystem {
     public Optional<String> level(String workload) {
         return Optional.of("strict-serializable")
                 .filter(level -> Set.of("list-append", "rw-register").contains(workload));
+    }
+
+    @Override
+    public LockExpiry lockExpiry() {
+        return LockExpiry.lease(Duration.ofNanos(KeyStates.Lock.LEASE_NANOS));
     }
 
     @Override

@@ -72,7 +72,7 @@ public final class CheckCommand extends OrdealCommand {
             })
     private List<Path> paths;
 
-    @Mixin private PromiseOptions promise;
+    @Mixin private PromiseOptions promise = new PromiseOptions();
     @Mixin private HistoryFiles files = new HistoryFiles();
     @Mixin PluginsOption plugins;
 
@@ -150,6 +150,7 @@ public final class CheckCommand extends OrdealCommand {
         files.validate();
         paths.forEach(files::requireSearchable);
         Optional<String> check = promise.check();
+        promise.requireFitting(files);
         if (!engine.equals(Linearizability.AUTO) && check.isPresent() && !promise.linearizable()) {
             throw new WrongArgument("--engine is only for histories that must be linearizable");
         }
@@ -171,7 +172,8 @@ public final class CheckCommand extends OrdealCommand {
     /// @param check the name of the check for histories; empty if all inputs are runs, whose records name their checks
     int answer(String check, PrintWriter out, PrintWriter err) {
         InputJudge.Settings settings =
-                new InputJudge.Settings(check, files, engine, timeLimit, json, junit != null);
+                new InputJudge.Settings(
+                        check, promise.others(), files, engine, timeLimit, json, junit != null);
         InputJudge judge = new InputJudge(settings, Path.of(""), out, err);
         List<Row> rows = new ArrayList<>();
         List<Input> all =
@@ -204,6 +206,7 @@ public final class CheckCommand extends OrdealCommand {
                         "paths", paths.stream().map(Path::toString).toList(),
                         "inputs", all.size(),
                         "check", check,
+                        "others", promise.others().toString(),
                         "reading", files.toString(),
                         "engine", engine,
                         "timeLimit", timeLimit.toString());

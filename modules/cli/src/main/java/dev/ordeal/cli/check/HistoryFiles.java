@@ -196,6 +196,10 @@ final class HistoryFiles implements Serializable {
                 .collect(joining(" "));
     }
 
+    boolean hasClockSkew() {
+        return clockSkew.isPositive();
+    }
+
     /// @param check that will judge it: `linearizable register`
     History read(Path file, String check) {
         if (Files.isRegularFile(file) || Files.isDirectory(file)) {
@@ -250,7 +254,7 @@ final class HistoryFiles implements Serializable {
         if (!ignored.isEmpty()) {
             history = history.without(ignored);
         }
-        if (clockSkew.isPositive()) {
+        if (hasClockSkew()) {
             history = history.withClockSkew(clockSkew.toNanos());
         }
         if (history.size() == 0) {

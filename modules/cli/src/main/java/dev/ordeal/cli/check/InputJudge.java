@@ -14,6 +14,7 @@ import dev.ordeal.checker.data.Start;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryFormatException;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.judge.HistoryChecks;
 import dev.ordeal.cli.terminal.Output;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, PrintWriter err) {
     record Settings(
             String check,
+            HistoryChecks others,
             HistoryFiles files,
             String engine,
             Duration timeLimit,
@@ -137,11 +139,11 @@ record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, Pr
             }
             Start start = Start.of(settings.check, settings.files.read(file, settings.check));
             History history = start.history();
+            List<String> checks = settings.others.select(start.check(), history);
             JudgedRun judged =
                     alone
-                            ? JudgedRun.history(history, start.check(), page, judge, bounds)
-                            : JudgedRun.historyInOneLine(
-                                    history, start.check(), page, judge, bounds);
+                            ? JudgedRun.history(history, checks, page, judge, bounds)
+                            : JudgedRun.historyInOneLine(history, checks, page, judge, bounds);
             Judgement judgement = judged.judgement();
             if (graph != null) {
                 EvidenceGraph.write(graph, history, judgement);

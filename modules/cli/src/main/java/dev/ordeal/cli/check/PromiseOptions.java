@@ -2,8 +2,12 @@ package dev.ordeal.cli.check;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.ordeal.checker.data.Durability;
+import dev.ordeal.checker.data.LockExpiry;
+import dev.ordeal.checker.data.LockHolders;
 import dev.ordeal.checker.data.StaleReadsCheck;
 import dev.ordeal.checker.data.Start;
+import dev.ordeal.checker.judge.HistoryChecks;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
 import dev.ordeal.checker.txn.ConsistencyModel;
@@ -16,6 +20,7 @@ import java.util.ServiceConfigurationError;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 final class PromiseOptions {
     private static final List<String> TRANSACTIONS = List.of("list-append", "rw-register");
@@ -75,6 +80,31 @@ final class PromiseOptions {
                     "For rw-register: assume that no process sees an older version of a key after a newer one.")
     private boolean sequentialKeys;
 
+    @Option(
+            names = "--may-lose-commits",
+            description =
+                    "For transactions and banks: do not demand that the final reads show every acknowledged commit.")
+    private boolean mayLoseCommits;
+
+    @Option(
+            names = "--lock-expiry",
+            paramLabel = "WHEN",
+            converter = Expiry.class,
+            description =
+                    "For --model lock: when a lock may end without a release: after a lease such as 2s, with its session, or never. Default: never.")
+    private LockExpiry lockExpiry = LockExpiry.NEVER;
+
+    static final class Expiry implements ITypeConverter<LockExpiry> {
+        @Override
+        public LockExpiry convert(String typed) {
+            return LockExpiry.parse(typed)
+                    .orElseThrow(() ->
+                            new TypeConversionException(
+                                    "\"%s\" is none of never, session, or a lease such as 2s"
+                                            .formatted(typed)));
+        }
+    }
+
     static final class Names extends Choices {
         Names() {
             super(() -> joined(names(Models.all(), Model::name), WHOLE, TRANSACTIONS));
@@ -98,6 +128,38 @@ final class PromiseOptions {
 
     /// The name of the selected check; empty without `--model`.
     Optional<String> check() {
+        Optional<String> check = selectCheck();
+        WrongArgument.when(
+                mayLoseCommits
+                        && check.map(name -> name.split(Models.FROM, 2)[0])
+                                .filter(Durability::complements)
+                                .isEmpty(),
+                "--may-lose-commits is for a history of list-append or rw-register, or of a bank at snapshot-isolation");
+        if (!locksExpire()) {
+            return check;
+        }
+        WrongArgument.when(
+                !check.equals(Optional.of(LINEARIZABLE + " " + LockHolders.NAME)),
+                "--lock-expiry is for --model lock, without --consistency and --initial");
+        return Optional.of(LockHolders.NAME);
+    }
+
+    /// What the options say about the checks that come with the selected one.
+    HistoryChecks others() {
+        return HistoryChecks.of(mayLoseCommits, lockExpiry);
+    }
+
+    void requireFitting(HistoryFiles files) {
+        WrongArgument.when(
+                locksExpire() && files.hasClockSkew(),
+                "--lock-expiry needs the times of one clock, and cannot be combined with --clock-skew");
+    }
+
+    private boolean locksExpire() {
+        return !lockExpiry.equals(LockExpiry.NEVER);
+    }
+
+    private Optional<String> selectCheck() {
         String name = model;
         if (name != null && !isFromPlugin(name)) {
             new Names().require("model", name);
@@ -206,6 +268,9 @@ final class PromiseOptions {
 
     boolean linearizable() {
         boolean isUsual = consistency == null || consistency.equals(LINEARIZABLE);
-        return model != null && isUsual && !Choices.joined(WHOLE, TRANSACTIONS).contains(model);
+        return model != null
+                && isUsual
+                && !locksExpire()
+                && !Choices.joined(WHOLE, TRANSACTIONS).contains(model);
     }
 }

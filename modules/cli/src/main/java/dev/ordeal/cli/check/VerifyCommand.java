@@ -93,7 +93,7 @@ public final class VerifyCommand extends OrdealCommand {
                 file = verdict;
                 String name = check.orElseThrow();
                 Start start = Start.of(name, files.read(path, name));
-                List<String> checks = List.of(start.check());
+                List<String> checks = promise.others().select(start.check(), start.history());
                 record = new RunRecord(start.history(), List.of(), checks, Expectations.none());
             }
         } catch (RecordException | UncheckedIOException e) {

@@ -77,6 +77,12 @@ public final class SystemsCommand extends OrdealCommand {
         if (!system.claims().lacking().isEmpty()) {
             out.printf("  lacks      %s%n", String.join(", ", system.claims().lacking()));
         }
+        if (system.claims().of("lock").isPresent()) {
+            out.printf("  locks      expiry: %s%n", system.claims().lockExpiry().text());
+        }
+        if (system.claims().mayLoseCommits()) {
+            out.println("  but        it may lose commits");
+        }
         system.whyNotInstalled().ifPresent(why -> out.printf("  missing    %s%n", why));
         for (TestedSystem version : all) {
             if (version instanceof Downloaded one) {

@@ -416,6 +416,47 @@ final class CheckCommandTest {
     }
 
     @Test
+    void markedFinalReadsMustShowEveryCommitUnlessTheSystemMayLoseSome() throws IOException {
+        file(
+                "lost.edn",
+                """
+                {:process 1, :type :invoke, :f :txn, :value [[:append 9 5]]}
+                {:process 1, :type :ok, :f :txn, :value [[:append 9 5]]}
+                {:process 2, :type :invoke, :f :txn, :value [[:r 9 nil]], :final-read? true}
+                {:process 2, :type :ok, :f :txn, :value [[:r 9 []]], :final-read? true}
+                """);
+        String level = "--consistency=serializable";
+
+        assertThat(check("@lost.edn", "--model", "list-append", level)).isEqualTo(1);
+        assertThat(out.toString()).startsWith("VIOLATED: lost commit: T0 appended 5 to key 9");
+        assertThat(check("@lost.edn", "--model", "list-append", level, "--may-lose-commits"))
+                .isZero();
+        assertThat(out.toString())
+                .contains("Bound (unchecked-durability): the system may lose commits");
+    }
+
+    @Test
+    void aLockMayBeGrantedAgainOnceItsStatedLeaseIsOver() throws IOException {
+        file(
+                "lock.jsonl",
+                """
+                {"time":0,"process":1,"type":"invoke","f":"acquire","value":"a"}
+                {"time":1000,"process":1,"type":"ok","f":"acquire"}
+                {"time":3000000000,"process":2,"type":"invoke","f":"acquire","value":"b"}
+                {"time":3000001000,"process":2,"type":"ok","f":"acquire"}
+                {"time":3000002000,"process":2,"type":"invoke","f":"release","value":"b"}
+                {"time":3000003000,"process":2,"type":"ok","f":"release"}
+                """);
+
+        assertThat(check("@lock.jsonl", "--model", "lock")).isEqualTo(1);
+        assertThat(check("@lock.jsonl", "--model", "lock", "--lock-expiry", "5s")).isEqualTo(1);
+        assertThat(check("@lock.jsonl", "--model", "lock", "--lock-expiry", "2s")).isZero();
+        assertThat(check("@lock.jsonl", "--model", "lock", "--lock-expiry", "session")).isZero();
+        assertThat(check("@lock.jsonl", "--model", "lock", "--lock-expiry", "2")).isEqualTo(254);
+        assertThat(check("@lock.jsonl", "--model", "mutex", "--lock-expiry", "2s")).isEqualTo(254);
+    }
+
+    @Test
     void judgesTransactionsByTheConsistencyLevel() throws IOException {
         file(
                 "skew.jsonl",

@@ -51,6 +51,8 @@ final class KeyIndexTest {
                     entry("invariants", "log-patterns.md"),
                     entry("bootstrap", "nodes.md#bootstrap-and-join"),
                     entry("join", "nodes.md#bootstrap-and-join"),
+                    entry("lock_expiry", "running.md#locks"),
+                    entry("may_lose_commits", "running.md#durability"),
                     entry("leader", "nodes.md#leaders-and-members"),
                     entry(
                             "log",

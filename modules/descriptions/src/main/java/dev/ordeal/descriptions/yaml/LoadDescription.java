@@ -1,6 +1,7 @@
 package dev.ordeal.descriptions.yaml;
 
 import dev.ordeal.applicationchecks.declared.RequestTemplates;
+import dev.ordeal.checker.data.LockExpiry;
 import dev.ordeal.checker.txn.ConsistencyModel;
 import dev.ordeal.descriptions.operations.BuiltIn;
 import dev.ordeal.descriptions.operations.SessionRules;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -107,7 +109,7 @@ final class LoadDescription {
     private Claims withOwnLoads(Claims typed) {
         SortedMap<String, String> levels = new TreeMap<>(typed.levels());
         ownLoads.keySet().forEach(workload -> levels.put(workload, Claims.OWN));
-        return new Claims(levels, typed.lacking());
+        return new Claims(levels, typed.lacking(), typed.mayLoseCommits(), typed.lockExpiry());
     }
 
     /// The levels at which this kind of data can be judged.
@@ -159,6 +161,22 @@ final class LoadDescription {
             }
         });
         List<String> lacking = all.optionalTexts("lacks").orElse(List.of());
-        return new Claims(levels, new TreeSet<>(lacking));
+        return new Claims(
+                levels,
+                new TreeSet<>(lacking),
+                all.flag("may_lose_commits").orElse(false),
+                readLockExpiry());
+    }
+
+    private LockExpiry readLockExpiry() {
+        Optional<String> typed = all.optionalText("lock_expiry");
+        Optional<LockExpiry> expiry = typed.flatMap(LockExpiry::parse);
+        if (typed.isPresent() && expiry.isEmpty()) {
+            all.problem(
+                    "lock_expiry",
+                    "lock_expiry must be never, session, or a lease such as 2s, not \"%s\""
+                            .formatted(typed.get()));
+        }
+        return expiry.orElse(LockExpiry.UNSTATED);
     }
 }

@@ -3,6 +3,8 @@ package dev.ordeal.descriptions.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.ordeal.checker.data.LockExpiry;
+import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Systems;
@@ -10,6 +12,7 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +71,16 @@ final class AdviceTest {
 
         assertThat(advice).startsWith(wrong.split(" ", 2)[0]).doesNotContain("my-script");
         assertThat(read(context.replace("%s", advice))).isNotNull();
+    }
+
+    @Test
+    void theLinesThatVerdictsNameBecomeClaims() throws IOException {
+        assertThat(findProblem("lock_expiry: 2")).contains("a lease such as 2s");
+
+        Claims claims = read("may_lose_commits: true\nlock_expiry: 2s").claims();
+
+        assertThat(claims.mayLoseCommits()).isTrue();
+        assertThat(claims.lockExpiry()).isEqualTo(LockExpiry.lease(Duration.ofSeconds(2)));
     }
 
     @ParameterizedTest

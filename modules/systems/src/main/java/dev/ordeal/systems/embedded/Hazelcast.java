@@ -1,5 +1,6 @@
 package dev.ordeal.systems.embedded;
 
+import dev.ordeal.checker.data.LockExpiry;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.Launch;
@@ -24,7 +25,9 @@ public final class Hazelcast extends JavaSystem implements SelfContained {
         mode(
                 AT_LEAST_ONCE,
                 "the default of the CP subsystem; Hazelcast documents that an operation may then take effect twice");
-        claims = Claims.linearizable("register", "ids", "counter", "lock");
+        claims =
+                Claims.linearizable("register", "ids", "counter", "lock")
+                        .withLockExpiry(LockExpiry.SESSION);
     }
 
     @Override
@@ -60,8 +63,6 @@ public final class Hazelcast extends JavaSystem implements SelfContained {
 
     @Override
     public Claims claims() {
-        return consistent()
-                ? super.claims()
-                : Claims.linearizable("register", "ids", "counter", "lock", "queue");
+        return consistent() ? super.claims() : super.claims().and("queue", Claims.LINEARIZABLE);
     }
 }

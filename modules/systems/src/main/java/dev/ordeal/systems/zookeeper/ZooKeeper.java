@@ -1,5 +1,6 @@
 package dev.ordeal.systems.zookeeper;
 
+import dev.ordeal.checker.data.LockExpiry;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.system.Address;
@@ -56,7 +57,9 @@ public final class ZooKeeper extends JavaSystem implements Leadership, SelfConta
                 NEEDS_SNAPSHOT,
                 "a server does not start from its log alone, as by default; an early power failure takes its first snapshot");
         readyIsAnAnswer = true;
-        claims = Claims.linearizable("register", "set", "lock", "ids");
+        claims =
+                Claims.linearizable("register", "set", "lock", "ids")
+                        .withLockExpiry(LockExpiry.SESSION);
     }
 
     @Override

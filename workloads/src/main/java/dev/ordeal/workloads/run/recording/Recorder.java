@@ -36,6 +36,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -118,7 +119,7 @@ public final class Recorder {
 
     /// Keeps all events in memory, and returns a source of the history so far. Call it before the first one.
     public Supplier<History> keepEvents() {
-        kept = new EventList();
+        kept = Objects.requireNonNullElseGet(kept, EventList::new);
         return kept::toHistory;
     }
 

@@ -33,6 +33,8 @@ final class ReadRound {
         final NodeId node;
         final Deque<Operation> due;
         int failuresInARow;
+        long lastFailureNanos = Long.MIN_VALUE;
+        boolean hasAnswered;
         boolean isGivenUp;
 
         NodeQueue(NodeId node, Collection<Operation> reads) {
@@ -87,23 +89,33 @@ final class ReadRound {
                 return;
             }
             Operation read = queue.due.removeFirst();
+            long beganNanos = scheduler.nanos();
             clients.begin(
-                    client.get(), read, completion -> noteCompletion(queue, read, completion));
+                    client.get(),
+                    read,
+                    completion -> noteCompletion(queue, read, beganNanos, completion));
             if (queue.failuresInARow > 0) {
                 return; // A failing node gets one read at a time.
             }
         }
     }
 
-    private void noteCompletion(NodeQueue queue, Operation read, Completion completion) {
+    private void noteCompletion(
+            NodeQueue queue, Operation read, long beganNanos, Completion completion) {
         lastCompletionNanos = scheduler.nanos();
         if (completion instanceof Completion.Ok ok) {
             answers.computeIfAbsent(read, first -> new HashSet<>()).add(ok.seen());
             queue.failuresInARow = 0;
+            queue.hasAnswered = true;
             beginWhileFree(queue);
         } else {
             queue.due.addLast(read);
-            queue.failuresInARow++;
+            // If a node drops a few requests, all its clients end up waiting, and then time out
+            // together. That counts as one failure.
+            if (!queue.hasAnswered || beganNanos >= queue.lastFailureNanos) {
+                queue.failuresInARow++;
+                queue.lastFailureNanos = lastCompletionNanos;
+            }
             queue.isGivenUp |=
                     queue.failuresInARow >= MAX_FAILURES_IN_A_ROW
                             && lastCompletionNanos >= insistsUntilNanos;

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.bounds.Exhausted;
+import dev.ordeal.checker.data.Durability;
 import dev.ordeal.checker.data.StaleReadsCheck;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.lag.FinalRound;
@@ -15,16 +16,19 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.clients.Clients;
 import dev.ordeal.workloads.run.control.Polling;
 import dev.ordeal.workloads.run.recording.Recorder;
+import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The final reads of registers. It reads every key from every node, and reads a key again after growing pauses until it
+/// The final reads of registers, transactions and banks. It reads every key from every node, and reads a key again after growing pauses until it
 /// has settled or the time is over.
 public final class SettlingReads {
     private static final long SECOND = 1_000_000_000L;
@@ -39,6 +43,7 @@ public final class SettlingReads {
     /// The bound of the check between two rounds. It counts steps, so that a simulation does not depend on the machine.
     private static final long MAX_STEPS = 20_000_000;
 
+    private final Workload workload;
     private final Cluster cluster;
     private final Scheduler scheduler;
     private final Polling polling;
@@ -46,16 +51,18 @@ public final class SettlingReads {
     private final Recorder recorder;
     private final long healingNanos;
     private final long stalledNanos;
+    private final boolean checksDurability;
     private final Set<String> answeredKeys = new HashSet<>();
 
     /// Null unless reads may lag. Then even nodes that agree may all be behind, which only the check can tell.
     private final @Nullable LagCheck lagCheck;
 
-    private record LagCheck(String name, Supplier<History> history) {
+    private record LagCheck(
+            BiFunction<History, Bounds, Set<String>> findUnsettled, Supplier<History> history) {
         Predicate<String> unsettledKeys() {
             Bounds bounds = Bounds.defaults().withSteps(MAX_STEPS).withExplainTime(Duration.ZERO);
             try {
-                return StaleReadsCheck.unsettledKeys(name, history.get(), bounds)::contains;
+                return findUnsettled.apply(history.get(), bounds)::contains;
             } catch (Exhausted e) {
                 return key -> true;
             }
@@ -75,10 +82,26 @@ public final class SettlingReads {
         this.recorder = recorder;
         this.healingNanos = healingNanos;
         this.stalledNanos = scenario.spec().operationTimeout().toNanos() + 5 * SECOND;
-        this.lagCheck =
-                scenario.staleReadsCheck()
-                        .map(name -> new LagCheck(name, recorder.keepEvents()))
-                        .orElse(null);
+        this.workload = scenario.spec().workload();
+        this.checksDurability = scenario.checksDurability();
+        this.lagCheck = createLagCheck(scenario, recorder).orElse(null);
+    }
+
+    private static Optional<LagCheck> createLagCheck(Scenario scenario, Recorder recorder) {
+        if (scenario.checksDurability()) {
+            return Optional.of(new LagCheck(Durability::findUnsettledKeys, recorder.keepEvents()));
+        }
+        return scenario.staleReadsCheck()
+                .map(name ->
+                        new LagCheck(
+                                (history, bounds) ->
+                                        StaleReadsCheck.unsettledKeys(name, history, bounds),
+                                recorder.keepEvents()));
+    }
+
+    /// A final read has one key, also if it is a transaction.
+    private String keyOf(Operation read) {
+        return workload.keys(read).getFirst();
     }
 
     /// Completes with the keys for which some node has answered.
@@ -109,10 +132,10 @@ public final class SettlingReads {
     private Predicate<Operation> isUnsettled(ReadRound last, long waitedNanos) {
         if (lagCheck != null) {
             Predicate<String> keys = lagCheck.unsettledKeys();
-            return read -> last.answers(read).isEmpty() || keys.test(read.requiredKey());
+            return read -> last.answers(read).isEmpty() || keys.test(keyOf(read));
         }
         return read ->
-                !answeredKeys.contains(read.requiredKey())
+                !answeredKeys.contains(keyOf(read))
                         || (last.answers(read).size() > 1 && waitedNanos < DIFFERENCE_NANOS);
     }
 
@@ -121,19 +144,22 @@ public final class SettlingReads {
                 cluster.clientNodes().stream()
                         .filter(node ->
                                 !cluster.lost().contains(node)
-                                        && cluster.serves(node, Operation.READ))
+                                        && reads.stream()
+                                                .allMatch(read -> cluster.serves(node, read.f())))
                         .toList();
         recorder.add(FinalRound::beginningAt);
+        // A standby may refuse every transaction, and durability does not need its answers, so it
+        // is waited for once.
+        boolean insists = lagCheck != null && (!checksDurability || answeredKeys.isEmpty());
         ReadRound round =
-                new ReadRound(
-                        clients, scheduler, nodes, reads, lagCheck == null ? 0 : REFUSAL_NANOS);
+                new ReadRound(clients, scheduler, nodes, reads, insists ? REFUSAL_NANOS : 0);
         return polling.until(
                         now -> now - round.lastCompletionNanos() >= stalledNanos, round::advance)
                 .thenApply(complete -> {
                     round.stop();
                     reads.stream()
                             .filter(read -> !round.answers(read).isEmpty())
-                            .forEach(read -> answeredKeys.add(read.requiredKey()));
+                            .forEach(read -> answeredKeys.add(keyOf(read)));
                     return round;
                 });
     }

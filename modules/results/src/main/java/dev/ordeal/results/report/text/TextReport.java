@@ -143,6 +143,7 @@ public final class TextReport {
         TextReport report = new TextReport(history);
         String reason = it.reason().isEmpty() ? "" : " (decided by " + it.reason() + ")";
         report.line(it.verdict().toUpperCase(Locale.ROOT) + ": " + it.sentence() + reason);
+        judgement.bounds().forEach(bound -> report.line(bound.toLine()));
         history.notes().forEach(report::note);
         report.evidence(judgement);
         return report.print();

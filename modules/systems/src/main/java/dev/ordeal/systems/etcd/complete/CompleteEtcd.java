@@ -1,6 +1,7 @@
 package dev.ordeal.systems.etcd.complete;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.checker.data.LockExpiry;
 import dev.ordeal.descriptions.fetch.Commands;
 import dev.ordeal.descriptions.fetch.Fetched;
 import dev.ordeal.nemesis.NodeId;
@@ -141,7 +142,8 @@ public final class CompleteEtcd extends Etcd
     @Override
     public Claims claims() {
         return Claims.linearizable(
-                "register", "set", "queue", "lock", "ids", "counter", "bank", "watch");
+                        "register", "set", "queue", "lock", "ids", "counter", "bank", "watch")
+                .withLockExpiry(LockExpiry.lease(Duration.ofSeconds(EtcdRecipes.LEASE_SECONDS)));
     }
 
     @Override

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /// one operation.
 final class EtcdRecipes extends EtcdClient {
     /// The shortest lease that etcd grants with its defaults.
-    private static final int LEASE_SECONDS = 2;
+    static final int LEASE_SECONDS = 2;
 
     private final boolean fenced;
 
