@@ -3,7 +3,11 @@ package dev.ordeal.checker;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.ordeal.checker.history.Printable;
 import java.io.Serializable;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /// Something that a valid verdict does not cover, because the user did not ask for it, no test can know it, or the run has made up
 /// for it.
@@ -24,7 +28,7 @@ public record Bound(Kind kind, String sentence) implements Serializable {
         /// The keys of the run never retired, which hides some losses.
         FIXED_KEYS,
 
-        /// Most strikes were not tried or do not count, but each requested fault has one that does.
+        /// Most strikes were not tried or do not count, or the load ended early, but each requested fault has a strike that counts.
         FEWER_STRIKES,
 
         /// Most planned operations were not sent, but the others have tested enough.
@@ -51,14 +55,20 @@ public record Bound(Kind kind, String sentence) implements Serializable {
         /// A comparison has left something out, because there is nothing stable to compare it with.
         NOT_COMPARABLE,
 
+        /// A check found work missing until it had waited, and the user has not said whether it may wait.
+        LATE_WORK,
+
+        /// Power failures or disk faults could not reach some files.
+        UNAFFECTED_FILES,
+
         /// A check needs another kind of run, and other checks have looked at the data.
         SKIPPED_CHECK,
 
         /// Something that should happen in at least one of many runs did not happen in this one.
         NOT_REACHED,
 
-        /// A minority of the runs of a series got too few answers, and the others have tested enough.
-        SILENT_RUNS;
+        /// Some runs of a series or a night got no verdict, but no more than it allows, and the others have tested enough.
+        UNDECIDED_RUNS;
 
         /// Its name in files and in the manual, such as `slow-machine`.
         @JsonValue
@@ -66,6 +76,8 @@ public record Bound(Kind kind, String sentence) implements Serializable {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
+        /// Returns the kind with an [id][#id].
+        ///
         /// @throws IllegalArgumentException if no kind has this id
         public static Kind withId(String id) {
             return valueOf(id.toUpperCase(Locale.ROOT).replace('-', '_'));
@@ -78,6 +90,18 @@ public record Bound(Kind kind, String sentence) implements Serializable {
 
     public Bound {
         sentence = Printable.line(sentence);
+    }
+
+    /// Returns the first bound of each kind, which stands for the others in the summary of many runs.
+    public static List<Bound> keepFirstOfEachKind(Stream<Bound> bounds) {
+        Map<Kind, Bound> firstByKind = new EnumMap<>(Kind.class);
+        bounds.forEachOrdered(bound -> firstByKind.putIfAbsent(bound.kind, bound));
+        return List.copyOf(firstByKind.values());
+    }
+
+    /// The same bound as that of one among many runs, such as `seed 3`.
+    public Bound in(String run) {
+        return new Bound(kind, run + ": " + sentence);
     }
 
     /// The line that reports show, such as `Bound (incident): Ordeal itself was suspended for 7 s`.

@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param engines the engines that decided, with their numbers of keys
 /// @param time the duration of the check; null if it was not measured
 /// @param keys the results of single keys, if each key was judged by itself
-/// @param overlooked sentences about what a valid verdict does not cover
 /// @param figures counts and lists for readers, in the form of JSON; no code depends on their names
-/// @param warnings sentences about a pass that the user may not want to count as one
+/// @param storedWarnings none, unless the finding belongs to an old record
 /// @param reason why the check is undecided; null if it is decided, or gave no reason. Read it with [Finding#undecidedReason]
 /// @param compared null for the checks of users, and if it was not recorded
 public record Details(
@@ -25,74 +24,57 @@ public record Details(
         SortedMap<String, Integer> engines,
         @Nullable Duration time,
         List<KeyResult> keys,
-        List<String> overlooked,
         Map<String, Object> figures,
-        List<String> warnings,
+        StoredWarnings storedWarnings,
         @Nullable UndecidedReason reason,
         @Nullable Compared compared) {
     public Details {
         engines = Collections.unmodifiableSortedMap(new TreeMap<>(engines));
         keys = List.copyOf(keys);
-        overlooked = List.copyOf(overlooked);
-        warnings = List.copyOf(warnings);
         figures = Collections.unmodifiableMap(new LinkedHashMap<>(figures));
     }
 
-    /// Details that do not say what was compared.
+    /// Details without a reason for being undecided, which do not say what was compared.
     public Details(
             @Nullable String model,
             SortedMap<String, Integer> engines,
             @Nullable Duration time,
             List<KeyResult> keys,
-            List<String> overlooked,
-            Map<String, Object> figures,
-            List<String> warnings,
-            @Nullable UndecidedReason reason) {
-        this(model, engines, time, keys, overlooked, figures, warnings, reason, null);
-    }
-
-    /// Details without warnings, and without a reason for being undecided.
-    public Details(
-            @Nullable String model,
-            SortedMap<String, Integer> engines,
-            @Nullable Duration time,
-            List<KeyResult> keys,
-            List<String> overlooked,
             Map<String, Object> figures) {
-        this(model, engines, time, keys, overlooked, figures, List.of(), null);
+        this(model, engines, time, keys, figures, StoredWarnings.NONE, null, null);
     }
 
     /// The details of a check that applies a rule to the whole record.
     public static Details of(Map<String, Object> figures) {
-        return new Details(null, new TreeMap<>(), null, List.of(), List.of(), figures);
+        return new Details(null, new TreeMap<>(), null, List.of(), figures);
     }
 
     /// The details of a check in which one engine decided the whole history.
     public static Details of(
             @Nullable String model, String engine, Duration time, Map<String, Object> figures) {
-        return new Details(
-                model, new TreeMap<>(Map.of(engine, 1)), time, List.of(), List.of(), figures);
+        return new Details(model, new TreeMap<>(Map.of(engine, 1)), time, List.of(), figures);
+    }
+
+    /// The warnings of a finding of a release before 0.7.0. Later findings have none.
+    public List<String> warnings() {
+        return storedWarnings.sentences();
     }
 
     Details withReason(@Nullable UndecidedReason other) {
-        return new Details(
-                model, engines, time, keys, overlooked, figures, warnings, other, compared);
+        return new Details(model, engines, time, keys, figures, storedWarnings, other, compared);
     }
 
     Details withCompared(Compared counts) {
-        return new Details(
-                model, engines, time, keys, overlooked, figures, warnings, reason, counts);
+        return new Details(model, engines, time, keys, figures, storedWarnings, reason, counts);
     }
 
     Details withFigure(String name, Object value) {
         Map<String, Object> more = new LinkedHashMap<>(figures);
         more.put(name, value);
-        return new Details(
-                model, engines, time, keys, overlooked, more, warnings, reason, compared);
+        return new Details(model, engines, time, keys, more, storedWarnings, reason, compared);
     }
 
-    Details withWarnings(List<String> others) {
-        return new Details(
-                model, engines, time, keys, overlooked, figures, others, reason, compared);
+    Details withWarnings(StoredWarnings others) {
+        return new Details(model, engines, time, keys, figures, others, reason, compared);
     }
 }

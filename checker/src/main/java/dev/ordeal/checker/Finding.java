@@ -94,8 +94,20 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
         return check.equals(NodeChecks.ELECTION);
     }
 
-    public Finding withWarnings(List<String> warnings) {
-        return new Finding(check, verdict, rules, details.withWarnings(warnings));
+    /// The same finding with the warnings that an old record has stored for its check, in place of the bounds that repeat them.
+    public Finding withWarningsOf(Finding stored) {
+        List<String> warnings = stored.details.warnings();
+        Verdict remaining =
+                verdict instanceof Verdict.Valid valid
+                        ? new Verdict.Valid(
+                                valid.sentence(),
+                                valid.witnesses(),
+                                valid.bounds().stream()
+                                        .filter(bound -> !warnings.contains(bound.sentence()))
+                                        .toList())
+                        : verdict;
+        return new Finding(
+                check, remaining, rules, details.withWarnings(stored.details.storedWarnings()));
     }
 
     public Finding comparing(Compared compared) {

@@ -7,6 +7,7 @@ import dev.ordeal.checker.commit.UnknownOutcomes;
 import dev.ordeal.checker.data.LinearizableCheck;
 import dev.ordeal.checker.data.Versions;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.checker.judge.Checks;
 import dev.ordeal.checker.judge.CutOffNodes;
 import dev.ordeal.checker.judge.IncidentReview;
@@ -74,7 +75,22 @@ public final class Judge {
         boolean explain = !run.nodes().isEmpty() && findings.stream().anyMatch(Finding::isViolated);
         List<Finding> explained =
                 explain ? explainUnknownOutcomes(findings, run, checks.committed(run)) : findings;
-        return new Judgement(CutOffNodes.named(moveWorstToFront(explained), run.history()));
+        return doubtUnconfirmedViolation(
+                new Judgement(CutOffNodes.named(moveWorstToFront(explained), run.history())),
+                run.history());
+    }
+
+    /// A run that ended its load for a violation, which no check confirms, has not tested what the user asked for.
+    private static Judgement doubtUnconfirmedViolation(Judgement judgement, History history) {
+        boolean hasEndedEarly =
+                history.nemesis(LoadEnded.class)
+                        .anyMatch(load -> load.reason().equals(LoadEnded.VIOLATION_SEEN));
+        if (!hasEndedEarly || !(judgement.verdict() instanceof Verdict.Valid)) {
+            return judgement;
+        }
+        return judgement.mapAssumptions(finding ->
+                finding.withDoubt(
+                        "the load ended early for a violation that the whole record does not confirm: run again without --stop-on-violation"));
     }
 
     /// Moves the violation that matters most to clients to the front, where it gives the verdict its sentence. It does so only if an

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -81,18 +82,6 @@ public record Judgement(List<Finding> findings) {
         return Boolean.TRUE.equals(figureOfRun(Assumptions.STOPPED_EARLY));
     }
 
-    public PlanCounts planCounts() {
-        return new PlanCounts(
-                countOfRun(Assumptions.PLANNED_OPERATIONS),
-                countOfRun(Assumptions.MISSED_OPERATIONS),
-                countOfRun(Assumptions.PLANNED_STRIKES),
-                countOfRun(Assumptions.TRIED_STRIKES));
-    }
-
-    private int countOfRun(String name) {
-        return figureOfRun(name) instanceof Number count ? count.intValue() : 0;
-    }
-
     /// A sentence for each failure of the run's environment.
     public List<String> incidents() {
         return figureOfRun(IncidentReview.INCIDENTS) instanceof List<?> sentences
@@ -121,6 +110,14 @@ public record Judgement(List<Finding> findings) {
                         .distinct()
                         .toList()
                 : List.of();
+    }
+
+    /// Changes the finding on whether the run has tested enough.
+    public Judgement mapAssumptions(UnaryOperator<Finding> change) {
+        return new Judgement(
+                findings.stream()
+                        .map(finding -> finding.isAboutAPromise() ? finding : change.apply(finding))
+                        .toList());
     }
 
     /// The worst verdict: violated outranks undecided, and undecided outranks valid.

@@ -64,16 +64,7 @@ public final class VerdictJson {
 
     /// The details that are no figures.
     private static final Set<String> OTHER_DETAILS =
-            Set.of(
-                    "model",
-                    "engine",
-                    "engines",
-                    "millis",
-                    "overlooked",
-                    "keys",
-                    "warnings",
-                    COMPARED,
-                    REASON);
+            Set.of("model", "engine", "engines", "millis", "keys", "warnings", COMPARED, REASON);
 
     private VerdictJson() {}
 
@@ -124,9 +115,7 @@ public final class VerdictJson {
         if (details.time() != null) {
             node.put("millis", details.time().toMillis());
         }
-        if (!details.overlooked().isEmpty()) {
-            node.set("overlooked", MAPPER.valueToTree(details.overlooked()));
-        }
+
         if (!details.warnings().isEmpty()) {
             node.set("warnings", MAPPER.valueToTree(details.warnings()));
         }
@@ -274,9 +263,8 @@ public final class VerdictJson {
                 engines,
                 node.has("millis") ? Duration.ofMillis(node.path("millis").asLong()) : null,
                 keys,
-                list(node.path("overlooked"), String[].class),
                 figures,
-                list(node.path("warnings"), String[].class),
+                new StoredWarnings(list(node.path("warnings"), String[].class)),
                 MAPPER.convertValue(node.get(REASON), UndecidedReason.class),
                 compared(node.path(COMPARED)));
     }

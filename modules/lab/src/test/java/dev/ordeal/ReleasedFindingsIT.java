@@ -63,7 +63,7 @@ final class ReleasedFindingsIT extends StoredProjectTests {
                         ordeal(
                                 bug,
                                 "nightly suite.yaml --date 2026-12-03 --revision two --results night"))
-                .contains("KNOWN " + id, "warning: the id " + id, title)
+                .contains("KNOWN " + id, "note: the id " + id, title)
                 .doesNotContain("NEW")
                 .endsWith("exit code 1");
     }

@@ -128,18 +128,22 @@ public record LinearizableCheck(
         }
         // A violation with a common name is easier to understand than the words of an engine.
         named.addAll(unnamed);
-        List<String> overlooked = new ArrayList<>();
         Verdict verdict =
                 !named.isEmpty()
                         ? violated(named, run, bounds)
                         : !open.isEmpty()
                                 ? new Verdict.Undecided(open.getFirst().sentence(), open)
-                                : ordered(run, witnesses, operations, overlooked, bounds);
+                                : ordered(run, witnesses, operations, bounds);
         Map<String, Object> figures = Map.of("operations", operations);
-        Details details =
-                new Details(Models.distinctName(model), engines, time, keys, overlooked, figures);
-        return new Finding(name, verdict, List.of(), details)
-                .comparing(Compared.of(operations, Unit.OPERATION).and(parts.size(), Unit.KEY));
+        Details details = new Details(Models.distinctName(model), engines, time, keys, figures);
+        Finding finding =
+                new Finding(name, verdict, List.of(), details)
+                        .comparing(
+                                Compared.of(operations, Unit.OPERATION)
+                                        .and(parts.size(), Unit.KEY));
+        return verdict instanceof Verdict.Valid
+                ? Overlooked.in(history, model, run.state().hasEnd()).applyTo(finding)
+                : finding;
     }
 
     private static KeyResult result(
@@ -170,12 +174,7 @@ public record LinearizableCheck(
     }
 
     /// The verdict about a history of which every part has an order.
-    private Verdict ordered(
-            RunRecord run,
-            List<Witness> witnesses,
-            int operations,
-            List<String> overlooked,
-            Bounds bounds) {
+    private Verdict ordered(RunRecord run, List<Witness> witnesses, int operations, Bounds bounds) {
         History history = run.history();
         // In the record of a run, the versions come from our own clients, and the checks of the
         // nodes judge them.
@@ -198,14 +197,11 @@ public record LinearizableCheck(
             return new Verdict.Undecided(
                     "every key has a witness, but playing them back was not finished: " + e.why());
         }
-        overlooked.addAll(Overlooked.in(history, model));
         String many = Plural.plain(operations, "operation");
         String keys = Plural.plain(witnesses.size(), "key");
         String are = operations == 1 ? "is" : "are";
         String sentence = "%s on %s %s linearizable as %s".formatted(many, keys, are, model.name());
-        for (String warning : overlooked) {
-            sentence += "; " + warning;
-        }
+
         return new Verdict.Valid(sentence, witnesses);
     }
 

@@ -45,7 +45,7 @@ final class Observations {
                         : "no answer depends on the state, as that of a read does";
         List<String> parts = new ArrayList<>();
         parts.add(why + ", so nothing was tested: " + counts);
-        parts.addAll(finding.details().overlooked());
+        finding.bounds().forEach(bound -> parts.add(bound.sentence()));
         List<SecondReading> strong =
                 history.doubts().readings().stream()
                         .filter(reading -> reading.weight() == SecondReading.Weight.STRONG)

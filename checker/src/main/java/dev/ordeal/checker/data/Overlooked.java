@@ -1,5 +1,7 @@
 package dev.ordeal.checker.data;
 
+import dev.ordeal.checker.Bound;
+import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Import;
 import dev.ordeal.checker.history.OperationNames;
@@ -17,12 +19,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// Warns about a valid history that proves little: reads have no values, or the model ignores the responses of writes.
-final class Overlooked {
-    private Overlooked() {}
+/// What the model has not seen of a linearizable history.
+///
+/// @param doubts about answers that it needs, but could not read
+/// @param bounds about answers that it does not need
+record Overlooked(List<String> doubts, List<Bound> bounds) {
+    /// Limits a valid finding accordingly.
+    Finding applyTo(Finding finding) {
+        return doubts.isEmpty() ? finding.withBounds(bounds) : finding.withDoubt(doubts.getFirst());
+    }
 
-    /// The sentences to add to the verdict; empty if there is nothing to warn about.
-    static List<String> in(History history, Model<?> model) {
+    /// @param checksVersions whether other checks compare the versions in the answers, as in the record of a run
+    static Overlooked in(History history, Model<?> model, boolean checksVersions) {
         int silent = 0;
         int answered = 0;
         for (int i = 0; i < history.size(); i++) {
@@ -40,7 +48,8 @@ final class Overlooked {
                 answered++;
             }
         }
-        List<String> sentences = new ArrayList<>();
+        List<String> doubts = new ArrayList<>();
+        List<String> ignored = new ArrayList<>();
         if (silent > 0) {
             long reads =
                     IntStream.range(0, history.size())
@@ -48,12 +57,12 @@ final class Overlooked {
                             .count();
             String who = silent == reads ? "none" : String.valueOf(silent);
             String what = silent == reads ? "says" : silent == 1 ? "does not say" : "do not say";
-            sentences.add(
+            doubts.add(
                     "%s of %s reads %s what it saw: a return needs a \"value\", null for absent"
                             .formatted(who, reads, what));
         }
         if (answered > 0) {
-            sentences.add(
+            ignored.add(
                     "%s writes answered something else than they wrote, which the model ignores%s"
                             .formatted(
                                     answered,
@@ -61,10 +70,11 @@ final class Overlooked {
                                             ? ": if that is the previous value, take --model get-and-set"
                                             : ""));
         }
-        if (model.accesses().isEmpty()
+        if (!checksVersions
+                && model.accesses().isEmpty()
                 && !(model instanceof WatchedRegister)
                 && Versions.given(history)) {
-            sentences.add(
+            ignored.add(
                     "answers came with versions, which the model ignores: revision-register and etcd check them");
         }
         if (model instanceof EtcdStore) {
@@ -72,11 +82,12 @@ final class Overlooked {
                     .filter(i -> hasUnreadRevision(history, i))
                     .findFirst()
                     .ifPresent(i ->
-                            sentences.add(
+                            doubts.add(
                                     "the model ignores answers like that of %s: record a revision as {\"revision\": 7}"
                                             .formatted(Descriptions.operation(history, i))));
         }
-        return sentences;
+        return new Overlooked(
+                doubts, ignored.stream().map(Bound.Kind.IGNORED_ANSWERS::saying).toList());
     }
 
     /// Whether a change of etcd answered a bare number, or a response whose revision is still inside its header.

@@ -41,7 +41,7 @@ public record Overload(long waitingPercent, long rate) {
     public String sentence() {
         return String.format(
                 Locale.ROOT,
-                "the machine was overloaded, and Ordeal spent %d %% of its working time waiting for a CPU: stop other programs, or try --rate %d",
+                "the machine was overloaded, and Ordeal spent %d %% of its working time waiting for a CPU: --rate %d needs less",
                 waitingPercent,
                 rate);
     }

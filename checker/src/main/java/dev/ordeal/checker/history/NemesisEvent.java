@@ -104,6 +104,9 @@ public sealed interface NemesisEvent {
         /// A signal such as Ctrl-C ended the load.
         public static final String INTERRUPTED = "interrupted";
 
+        /// A check beside the load saw a violation.
+        public static final String VIOLATION_SEEN = "a violation was seen";
+
         public boolean wasInterrupted() {
             return reason.equals(INTERRUPTED);
         }

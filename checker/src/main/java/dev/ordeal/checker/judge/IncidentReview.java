@@ -1,5 +1,6 @@
 package dev.ordeal.checker.judge;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Reviews the findings of a run in the light of its [incidents][Incident]. A violation that an incident explains becomes undecided,
 /// and any other violation stands. A run that an incident has ended is never valid.
@@ -109,7 +109,10 @@ public final class IncidentReview {
     private Finding noteEnvironment(Finding assumptions) {
         Finding noted =
                 findSlowdown()
-                        .map(why -> assumptions.withFigure(SLOWDOWN, why))
+                        .map(why ->
+                                assumptions
+                                        .withFigure(SLOWDOWN, why)
+                                        .withBound(Bound.Kind.SLOW_MACHINE, why))
                         .orElse(assumptions);
         if (incidents.isEmpty()) {
             return noted;
@@ -117,11 +120,7 @@ public final class IncidentReview {
         List<String> sentences = incidents.stream().map(Incident::sentence).distinct().toList();
         noted =
                 noted.withFigure(INCIDENTS, sentences)
-                        .withWarnings(
-                                Stream.concat(
-                                                noted.details().warnings().stream(),
-                                                sentences.stream())
-                                        .toList());
+                        .withBounds(sentences.stream().map(Bound.Kind.INCIDENT::saying).toList());
         Optional<Incident> fatal =
                 incidents.stream().filter(incident -> incident.kind().endsRun()).findFirst();
         // A record without an end is undecided anyway, and says why.

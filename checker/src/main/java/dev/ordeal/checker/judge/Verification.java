@@ -44,6 +44,14 @@ import java.util.Set;
 public record Verification(String check, String verdict, String how, Optional<String> objection) {
     /// Verifies each finding of a judgement against the record, and that no check of the record is missing.
     public static List<Verification> of(Judgement recorded, RunRecord run, Bounds bounds) {
+        return of(recorded, run, bounds, /* predatesDoubts= */ false);
+    }
+
+    /// The same for a record that may be of an earlier release.
+    ///
+    /// @param predatesDoubts whether the release that judged the record only warned where a check is now [weakened][UndecidedReason#WEAKENED]
+    public static List<Verification> of(
+            Judgement recorded, RunRecord run, Bounds bounds, boolean predatesDoubts) {
         List<Verification> verifications = new ArrayList<>();
         RecordCheck record = RecordCheck.of(run);
         Set<String> missing = new LinkedHashSet<>(run.checks());
@@ -53,7 +61,7 @@ public record Verification(String check, String verdict, String how, Optional<St
         }
         for (Finding finding : recorded.findings()) {
             missing.remove(finding.check());
-            verifications.add(of(finding, run, bounds));
+            verifications.add(of(finding, run, bounds, predatesDoubts));
         }
         Optional<String> objection = Optional.of("the verdict has no finding of this check");
         missing.forEach(it ->
@@ -61,7 +69,8 @@ public record Verification(String check, String verdict, String how, Optional<St
         return verifications;
     }
 
-    private static Verification of(Finding finding, RunRecord run, Bounds bounds) {
+    private static Verification of(
+            Finding finding, RunRecord run, Bounds bounds, boolean predatesDoubts) {
         String check = finding.check();
         Verdict limited = UnreadRequests.limit(finding, run.history()).verdict();
         if (!limited.label().equals(finding.verdict().label())) {
@@ -75,7 +84,7 @@ public record Verification(String check, String verdict, String how, Optional<St
                 ? Models.named(check.substring(LinearizableCheck.PREFIX.length()))
                         .map(model -> shown(finding, run.history(), model, bounds))
                         .orElseGet(() -> refuted(finding, "there is no such model"))
-                : repeated(finding, run, bounds);
+                : repeated(finding, run, bounds, predatesDoubts);
     }
 
     private static Verification of(Finding finding, String how, Optional<String> objection) {
@@ -134,7 +143,8 @@ public record Verification(String check, String verdict, String how, Optional<St
         return of(finding, how, objection);
     }
 
-    private static Verification repeated(Finding finding, RunRecord run, Bounds bounds) {
+    private static Verification repeated(
+            Finding finding, RunRecord run, Bounds bounds, boolean predatesDoubts) {
         Finding now;
         try {
             RecordCheck record = RecordCheck.of(run);
@@ -152,6 +162,14 @@ public record Verification(String check, String verdict, String how, Optional<St
                     finding,
                     "took it as stored, because the history has no goal",
                     Optional.empty());
+        }
+        if (predatesDoubts
+                && now.isUndecidedBecause(UndecidedReason.WEAKENED)
+                && !finding.isViolated()) {
+            return of(finding, "applied the rules of its release again", Optional.empty());
+        }
+        if (finding.isUndecidedBecause(UndecidedReason.WEAKENED) && !now.isViolated()) {
+            return of(finding, "nothing is claimed that could be verified", Optional.empty());
         }
         return of(finding, "applied the rules again", difference(finding, now));
     }

@@ -3,6 +3,7 @@ package dev.ordeal.checker.nodes;
 import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.groupingBy;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.Evidence;
@@ -167,14 +168,10 @@ public final class NodeChecks {
                                             .formatted(garbled.node(), garbled.index())));
         }
         int torn = entryCount(run.logged()) - entryCount(facts.nodes());
-        String warning =
+        String sentence =
                 "commit left out %s that other nodes logged differently, because the log line looked torn"
                         .formatted(torn == 1 ? "1 entry" : torn + " entries");
-        return torn == 0
-                ? finding
-                : finding.withWarnings(
-                        Stream.concat(finding.details().warnings().stream(), Stream.of(warning))
-                                .toList());
+        return torn == 0 ? finding : finding.withBound(Bound.Kind.INCOMPLETE_LOG, sentence);
     }
 
     private static int entryCount(List<NodeStreams> nodes) {
@@ -204,7 +201,10 @@ public final class NodeChecks {
                 .withFigure("writes found", writes.found())
                 .withFigure("writes not found", writes.notFound())
                 .withFigure("writes at several indexes", writes.repeated())
-                .withWarnings(writes.notFound() == 0 ? List.of() : List.of(notFound));
+                .withBounds(
+                        writes.notFound() == 0
+                                ? List.of()
+                                : List.of(new Bound(Bound.Kind.INCOMPLETE_LOG, notFound)));
     }
 
     /// An index alone is the same on all nodes.

@@ -2,6 +2,7 @@ package dev.ordeal.checker.progress;
 
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Expectations;
+import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.ClusterFacts;
@@ -38,7 +39,9 @@ final class Followers {
 
     final List<Evidence> violated = new ArrayList<>();
     final List<String> open = new ArrayList<>();
-    final List<String> warnings = new ArrayList<>();
+
+    /// The nodes that are behind, but had too little time or too few writes to show whether they catch up.
+    private final List<String> doubts = new ArrayList<>();
 
     private final History history;
     private final Expectations expectations;
@@ -61,7 +64,12 @@ final class Followers {
 
     /// The end of the sentence of a valid finding.
     String agreement() {
-        return applies && warnings.isEmpty() ? ", and its nodes agree" : "";
+        return applies ? ", and its nodes agree" : "";
+    }
+
+    /// Makes a valid finding undecided if it is unknown whether a node catches up.
+    Finding review(Finding finding) {
+        return doubts.isEmpty() ? finding : finding.withDoubt(doubts.getFirst());
     }
 
     private void check() {
@@ -109,7 +117,9 @@ final class Followers {
             if (hadTimeAndWrites(last, healedNanos)) {
                 open.add(lag + ": it was still catching up");
             } else {
-                warnings.add(lag + ": too few entries followed to tell whether it catches up");
+                doubts.add(
+                        lag
+                                + ": too few entries followed to tell whether it catches up. Read its log, and let it log each entry unbuffered");
             }
         }
     }

@@ -38,7 +38,7 @@ public final class OperationProgress {
 
     private static final int SHOWN = 3;
 
-    /// A recovery that takes longer gets a warning.
+    /// A recovery that takes longer gets a note.
     private static final long SLOW_NANOS = 60_000_000_000L;
 
     /// The faults after which one end of a connection does not learn that the other is gone.
@@ -87,7 +87,8 @@ public final class OperationProgress {
                 Compared.of(tries.values().stream().mapToInt(List::size).sum(), Unit.OPERATION);
         Followers followers = new Followers(run, healedNanos);
         open.addAll(followers.open);
-        return Finding.of(
+        return followers.review(
+                Finding.of(
                         NAME,
                         Stream.concat(
                                         withVanishedConnection().stream(),
@@ -99,10 +100,17 @@ public final class OperationProgress {
                                 + followers.agreement(),
                         compared,
                         List.of(),
-                        Map.of())
-                .withWarnings(
-                        Stream.concat(slowestRecovery().stream(), followers.warnings.stream())
-                                .toList());
+                        Map.of()));
+    }
+
+    /// Returns a note if the run has this check, and an operation needed long to recover. That breaks no promise.
+    public static Optional<String> findSlowRecovery(RunRecord run) {
+        if (!run.checks().contains(NAME) || !run.history().hasEnded()) {
+            return Optional.empty();
+        }
+        OperationProgress progress = new OperationProgress(run);
+        progress.check();
+        return progress.slowestRecovery();
     }
 
     public static boolean isAnswered(History history, Operation operation) {

@@ -93,8 +93,8 @@ public final class Progress {
         String answered =
                 "the cluster answered %s after %s%s"
                         .formatted(compared.words(Unit.OPERATION), since, followers.agreement());
-        return Finding.of(NAME, violated, open, answered, compared, List.of(), details)
-                .withWarnings(followers.warnings);
+        return followers.review(
+                Finding.of(NAME, violated, open, answered, compared, List.of(), details));
     }
 
     /// Transactions can always read, but the user's own operations may include no read.

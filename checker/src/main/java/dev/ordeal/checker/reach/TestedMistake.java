@@ -1,7 +1,13 @@
 package dev.ordeal.checker.reach;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +29,22 @@ public record TestedMistake(Mistake mistake, long opportunities, @Nullable Premi
     /// such mistakes.
     public boolean isLeftOut() {
         return opportunities == 0 && unmet != null && !unmet.isUsersChoice();
+    }
+
+    /// Names the mistakes that are [left out][#isLeftOut], in one sentence for each reason.
+    public static List<String> listLeftOut(List<TestedMistake> mistakes) {
+        return mistakes.stream()
+                .filter(TestedMistake::isLeftOut)
+                .collect(
+                        groupingBy(
+                                tested -> Objects.requireNonNull(tested.unmet()).whyNot(),
+                                LinkedHashMap::new,
+                                mapping(tested -> tested.mistake().words(), joining(", or "))))
+                .entrySet()
+                .stream()
+                .map(group ->
+                        "not tested whether %s (%s)".formatted(group.getValue(), group.getKey()))
+                .toList();
     }
 
     /// Its form among the figures of a verdict.

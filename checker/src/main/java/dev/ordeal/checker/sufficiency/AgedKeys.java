@@ -1,5 +1,6 @@
 package dev.ordeal.checker.sufficiency;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
@@ -13,12 +14,12 @@ import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.reach.FreshKeyEvents;
 import dev.ordeal.checker.reach.Gap;
+import dev.ordeal.checker.reach.Goal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What the age of a run's keys means for its verdict: retired keys must be read back, and keys that never retire collect unknown
@@ -60,28 +61,39 @@ public final class AgedKeys {
                 : Optional.empty();
     }
 
-    /// Adds a warning to a valid finding about the run itself, if old keys have weakened its checks.
-    static Finding addWarningTo(Finding finding, RunRecord run) {
-        if (!(finding.verdict() instanceof Verdict.Valid) || !run.history().hasEnded()) {
+    /// Limits a valid finding about the run itself, if old keys have weakened its checks.
+    static Finding review(Finding finding, RunRecord run) {
+        History history = run.history();
+        if (!(finding.verdict() instanceof Verdict.Valid) || !history.hasEnded()) {
             return finding;
         }
-        return finding.withWarnings(
-                Stream.concat(finding.details().warnings().stream(), weakness(run).stream())
-                        .toList());
+        if (run.checks().stream().anyMatch(StaleReadsCheck::isName)
+                && event(history, READ_BACK).isEmpty()) {
+            return finding.withBound(
+                    Bound.Kind.FIXED_KEYS,
+                    "the keys did not retire, and reads that may lag cannot show the loss of a write that was overwritten later: use many more --keys");
+        }
+        return findWeakness(run)
+                .map(weakness ->
+                        hasDrawnFaults(history)
+                                ? finding.withBound(Bound.Kind.FIXED_KEYS, weakness)
+                                : finding.withDoubt(weakness))
+                .orElse(finding);
+    }
+
+    /// Whether the run is one of the many tries of a search or a swarm, each of which begins with fresh keys.
+    private static boolean hasDrawnFaults(History history) {
+        return Goal.in(history).filter(goal -> goal.faults().isEmpty()).isPresent()
+                && FaultCounts.of(history).planned() > 0;
     }
 
     private static Optional<Foreign> event(History history, String name) {
         return history.nemesis(Foreign.class).filter(event -> event.f().equals(name)).findFirst();
     }
 
-    /// A warning if over a quarter of the operations came after many unknown outcomes on their key. The few keys that live long on
-    /// purpose have a smaller share. If reads may lag, any run with fixed keys is weak.
-    private static Optional<String> weakness(RunRecord run) {
-        if (run.checks().stream().anyMatch(StaleReadsCheck::isName)
-                && event(run.history(), READ_BACK).isEmpty()) {
-            return Optional.of(
-                    "the keys did not retire, and reads that may lag cannot show the loss of a write that was overwritten later: use many more --keys");
-        }
+    /// Finds whether over a quarter of the operations came after many unknown outcomes on their key. The few keys that live long on
+    /// purpose have a smaller share.
+    private static Optional<String> findWeakness(RunRecord run) {
         if (run.checks().stream()
                 .noneMatch(check ->
                         LinearizableCheck.isName(check) || check.startsWith(QueueDelivery.NAME))) {

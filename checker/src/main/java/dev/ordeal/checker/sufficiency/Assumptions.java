@@ -1,16 +1,19 @@
 package dev.ordeal.checker.sufficiency;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.events.Interruption;
 import dev.ordeal.checker.events.Overload;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.reach.Gap;
-import dev.ordeal.checker.reach.Obstacle;
+import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.checker.reach.TestedMistake;
 import java.util.ArrayList;
@@ -20,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Makes the finding about the run itself: whether it has [tested enough][Sufficiency], with its figures and warnings.
+/// Makes the finding about the run itself: whether it has [tested enough][Sufficiency], with its figures, doubts and bounds.
 public final class Assumptions {
     public static final String NAME = "assumptions";
 
@@ -29,10 +32,6 @@ public final class Assumptions {
     public static final String MISTAKES = "mistakes";
     public static final String GAPS = "gaps";
     public static final String STOPPED_EARLY = "stoppedEarly";
-    public static final String PLANNED_STRIKES = "planned";
-    public static final String TRIED_STRIKES = "strikes";
-    public static final String PLANNED_OPERATIONS = "arrivals";
-    public static final String MISSED_OPERATIONS = "missedArrivals";
 
     private static final String NO_GOAL =
             "the history does not say what the run had to reach, so only a replay of its plan can show whether it tests enough";
@@ -58,7 +57,7 @@ public final class Assumptions {
                         .orElseGet(() ->
                                 new Assumptions(run, OperationCounts.of(run))
                                         .describeWithoutGoal());
-        return AgedKeys.addWarningTo(finding, run);
+        return AgedKeys.review(finding, run);
     }
 
     private Finding describe(Sufficiency rule) {
@@ -79,7 +78,36 @@ public final class Assumptions {
         } else if (gaps.size() == 1 && gaps.getFirst() instanceof Gap.Unanswered) {
             finding = finding.because(UndecidedReason.MOSTLY_SILENT);
         }
-        return reach == null ? finding : finding.withWarnings(warnOfUnobservedStrikes(reach));
+        return findDoubt(rule).map(finding::withDoubt).orElse(finding).withBounds(listBounds(rule));
+    }
+
+    /// Finds what keeps a run without gaps from being valid.
+    private Optional<String> findDoubt(Sufficiency rule) {
+        if (Interruption.isIn(history)) {
+            String when =
+                    load.filter(LoadEnded::wasInterrupted)
+                            .map(ended ->
+                                    "after "
+                                            + Descriptions.length(ended.lastedNanos())
+                                            + " of its load")
+                            .orElse("after its load");
+            return Optional.of("the run was interrupted " + when + ": run it again, to its end");
+        }
+        return rule.goal().answers() == Goal.Answers.READS_AND_WRITES
+                ? UnjudgedReads.findDoubt(history)
+                : Optional.empty();
+    }
+
+    private List<Bound> listBounds(Sufficiency rule) {
+        List<Bound> bounds = new ArrayList<>();
+        TestedMistake.listLeftOut(rule.mistakes())
+                .forEach(sentence -> bounds.add(new Bound(Bound.Kind.UNTESTED_MISTAKE, sentence)));
+        load.flatMap(LoadBounds::findSkippedOperations).ifPresent(bounds::add);
+        load.flatMap(ended -> LoadBounds.findUntriedStrikes(ended, faults)).ifPresent(bounds::add);
+        if (!run.expectations().faults().isEmpty()) {
+            rule.reach().flatMap(LoadBounds::findUnobservedStrikes).ifPresent(bounds::add);
+        }
+        return bounds;
     }
 
     /// The runner records the goal when the load begins, so a run that never reached its load has none, and only lacks operations
@@ -128,40 +156,18 @@ public final class Assumptions {
         return ended.isEmpty() ? tested : tested + "; " + ended;
     }
 
-    /// Warns if the clients could not observe most strikes, although some count.
-    private List<String> warnOfUnobservedStrikes(Reach reach) {
-        int strikes = reach.strikes().size();
-        List<Obstacle> unobserved =
-                reach.strikes().stream()
-                        .map(Reach.JudgedStrike::gap)
-                        .filter(gap -> gap != null && gap.cause() == Obstacle.Cause.NOT_OBSERVED)
-                        .toList();
-        boolean isNotable =
-                !run.expectations().faults().isEmpty()
-                        && 2 * unobserved.size() > strikes
-                        && unobserved.size() < strikes;
-        return isNotable
-                ? List.of(
-                        "%s of %s strikes do not count: %s"
-                                .formatted(
-                                        unobserved.size(),
-                                        strikes,
-                                        unobserved.getFirst().sentence()))
-                : List.of();
-    }
-
     private Map<String, Object> figures() {
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("operations", history.size());
         figures.put("completed", operations.succeeded() + operations.refused());
         figures.put("succeeded", operations.succeeded());
         figures.put("refused", operations.refused());
-        figures.put(PLANNED_STRIKES, faults.planned());
-        figures.put(TRIED_STRIKES, faults.struck());
+        figures.put("planned", faults.planned());
+        figures.put("strikes", faults.struck());
         figures.put("effective", faults.effective());
         load.ifPresent(ended -> {
-            figures.put(PLANNED_OPERATIONS, ended.arrivals());
-            figures.put(MISSED_OPERATIONS, ended.missed());
+            figures.put("arrivals", ended.arrivals());
+            figures.put("missedArrivals", ended.missed());
             figures.put(STOPPED_EARLY, ended.isEarly());
         });
         if (!history.notes().isEmpty()) {

@@ -167,6 +167,10 @@ public final class Sufficiency {
         return reach.map(Reach::mistakes).orElse(List.of());
     }
 
+    Goal goal() {
+        return goal;
+    }
+
     Optional<Reach> reach() {
         return reach;
     }

@@ -2,6 +2,7 @@ package dev.ordeal.checker.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.RunRecord;
@@ -65,15 +66,24 @@ class OverlookedTest {
                 """;
         assertThat(verdict("linearizable register", silent).sentence())
                 .contains("none of 1 reads says what it saw");
-        assertThat(sentence(silent + "p2 read  x    40..50  ok 1"))
+        assertThat(verdict("linearizable register", silent + "p2 read  x    40..50  ok 1"))
+                .isInstanceOf(Verdict.Undecided.class)
+                .extracting(Verdict::sentence)
+                .asString()
                 .contains("1 of 2 reads does not say what it saw");
     }
 
     @Test
     void whatAWriteAnswersIsNotPassedOver() {
-        assertThat(sentence("p1 write x 1   0..10  ok 7\np2 read x 20..30 ok 1"))
-                .contains("1 writes answered");
-        assertThat(sentence("p1 write x 1   0..10  ok 1\np2 read x 20..30 ok 1"))
-                .endsWith("register");
+        assertThat(bounds("p1 write x 1   0..10  ok 7\np2 read x 20..30 ok 1"))
+                .singleElement()
+                .extracting(Bound::toLine)
+                .asString()
+                .startsWith("Bound (ignored-answers): 1 writes answered");
+        assertThat(bounds("p1 write x 1   0..10  ok 1\np2 read x 20..30 ok 1")).isEmpty();
+    }
+
+    private static List<Bound> bounds(String history) {
+        return ((Verdict.Valid) verdict("linearizable register", history)).bounds();
     }
 }

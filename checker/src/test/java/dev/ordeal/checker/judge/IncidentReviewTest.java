@@ -2,6 +2,7 @@ package dev.ordeal.checker.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Judge;
@@ -172,6 +173,10 @@ final class IncidentReviewTest {
         Judgement judgement = judge(REGISTER);
 
         assertThat(judgement.verdict()).isInstanceOf(Verdict.Valid.class);
-        assertThat(judgement.slowdown().isPresent()).isEqualTo(isNamed);
+        assertThat(judgement.bounds())
+                .extracting(Bound::kind)
+                .isEqualTo(isNamed ? List.of(Bound.Kind.SLOW_MACHINE) : List.of());
+        assertThat(judgement.bounds())
+                .noneMatch(bound -> bound.sentence().contains("other programs"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.virtual;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.stream.Collectors;
 /// What a reader of the verdict must know about the containers of a run. The simulation leaves it in the directory of the nodes.
 public record ContainerNotes(Path nodes) {
     private static final String FILE = "container-notes.txt";
+    private static final String UNAFFECTED_FILE = "unaffected-files.txt";
     private static final int MAX_NAMED = 5;
 
     void add(String sentence) {
@@ -20,6 +22,15 @@ public record ContainerNotes(Path nodes) {
     ///
     /// @param sentence has `%s` for the first few of them
     void addAbout(Collection<?> items, String sentence) {
+        append(FILE, items, sentence);
+    }
+
+    /// The same for files that faults could not reach, which are a bound of the verdict.
+    void addUnaffected(Collection<?> files, String sentence) {
+        append(UNAFFECTED_FILE, files, sentence);
+    }
+
+    private void append(String file, Collection<?> items, String sentence) {
         if (!items.isEmpty()) {
             String named =
                     items.stream()
@@ -28,12 +39,21 @@ public record ContainerNotes(Path nodes) {
                             .collect(Collectors.joining(", "));
             String more =
                     items.size() > MAX_NAMED ? " and " + (items.size() - MAX_NAMED) + " more" : "";
-            add(sentence.formatted(named + more));
+            Program.append(nodes.resolve(file), sentence.formatted(named + more) + "\n");
         }
     }
 
     public List<String> sentences() {
-        Path file = nodes.resolve(FILE);
+        return read(nodes.resolve(FILE));
+    }
+
+    public List<Bound> bounds() {
+        return read(nodes.resolve(UNAFFECTED_FILE)).stream()
+                .map(Bound.Kind.UNAFFECTED_FILES::saying)
+                .toList();
+    }
+
+    private static List<String> read(Path file) {
         return Files.exists(file)
                 ? ClusterException.attempt("read " + file, () -> Files.readAllLines(file))
                 : List.of();

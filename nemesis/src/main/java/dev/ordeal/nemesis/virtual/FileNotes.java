@@ -12,10 +12,10 @@ import java.util.List;
 record FileNotes(
         List<String> synced, List<String> spared, List<Path> unreadable, String whyCopied) {
     void addTo(ContainerNotes notes) {
-        notes.addAbout(
+        notes.addUnaffected(
                 synced,
                 "fsync was called outside of any volume, where power failures and disk faults have no effect: %s. To test these files, name their directories in compose.writable");
-        notes.addAbout(
+        notes.addUnaffected(
                 spared,
                 "unsynced data in a shared volume survived a power failure, because another node had the file open: %s");
         notes.addAbout(

@@ -21,7 +21,7 @@ public record ShardFile(String command, Shard shard, JsonNode work, JsonNode res
     public static final String NAME = ".+-\\d+-of-\\d+\\.json";
 
     /// The envelope is the same in all versions, except that the first has no such field. Whoever reads the results migrates them.
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
 
     private static final String VERSION_FIELD = "formatVersion";
 

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.execute;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
@@ -41,7 +42,7 @@ public record Outcome(
     /// @param expected the "sometimes" assertions, and whether each one held
     /// @param usedFiles the paths that the programs started or read
     /// @param notes for the user, on what could not be observed
-    /// @param errorWarnings as [dev.ordeal.results.report.advice.ErrorWarnings#byStatus] gives them
+    /// @param errors as [dev.ordeal.results.report.advice.UncheckedErrors#byStatus] gives them
     /// @param lateMessages those that each [Injection.Late] has hit, by its seed
     public record Trace(
             List<Event> events,
@@ -51,7 +52,7 @@ public record Outcome(
             Map<String, Boolean> expected,
             List<String> usedFiles,
             List<String> notes,
-            Map<String, String> errorWarnings,
+            Map<String, Bound> errors,
             Map<Long, List<LateMessage>> lateMessages) {
         static final Trace NONE =
                 new Trace(

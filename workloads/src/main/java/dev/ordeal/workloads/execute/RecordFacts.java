@@ -1,6 +1,8 @@
 package dev.ordeal.workloads.execute;
 
+import dev.ordeal.applicationchecks.serial.SerialCheck;
 import dev.ordeal.applicationchecks.serial.VersionCheck;
+import dev.ordeal.checker.Bound;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.Systems;
@@ -25,7 +27,8 @@ final class RecordFacts {
             long originNanos,
             OffsetDateTime at,
             String repeat,
-            List<String> reservations) {
+            List<String> reservations,
+            List<Bound> bounds) {
         RunSpec spec = scenario.spec();
         return new RunFacts(
                 spec.workload().name(),
@@ -46,28 +49,44 @@ final class RecordFacts {
                 originNanos,
                 at.toString(),
                 repeat,
-                reservations);
+                reservations,
+                bounds,
+                /* ofSearch= */ false);
     }
 
     /// Lists what the reader of a verdict should know about this plan: what the maintainers of the system do not promise under its
-    /// faults, and which checks it cannot make.
+    /// faults, and what it leaves out.
     static List<String> listReservations(Scenario scenario) {
         List<String> sentences = new ArrayList<>(listUnpromised(scenario.spec()));
         Patience.whyNone(scenario.spec()).ifPresent(sentences::add);
-        if (scenario.spec().finalChecks().serial() != null && !scenario.isApplicationTry()) {
-            sentences.add(
-                    "this run did not make the serial check, which needs the tries of ordeal explore");
-        }
+
         if (scenario.spec().upgradeFrom() != null && scenario.plan().upgrade().isEmpty()) {
             sentences.add(
                     "this result does not need the upgrade: all nodes ran the new version from the start");
-        } else if (scenario.spec().versionComparison().isPresent()
-                && !scenario.plan().onlyUpgrades()) {
+        }
+        return sentences;
+    }
+
+    /// Lists the checks that the user has asked for, and this plan cannot make. In a search, other tries make them.
+    static List<Bound> listSkippedChecks(Scenario scenario) {
+        if (scenario.isApplicationTry()) {
+            return List.of();
+        }
+        List<String> sentences = new ArrayList<>();
+        List<String> ignored = List.copyOf(scenario.rules().judging().ignoredChecks());
+        if (scenario.spec().finalChecks().serial() != null && !ignored.contains(SerialCheck.NAME)) {
+            sentences.add(
+                    "this run did not make the serial check, which needs the tries of ordeal explore");
+        }
+        if (scenario.spec().versionComparison().isPresent()
+                && !scenario.plan().upgrade().isEmpty()
+                && !scenario.plan().onlyUpgrades()
+                && !ignored.contains(VersionCheck.NAME)) {
             sentences.add(
                     "this run did not make the check \"%s\", which needs a run in which the upgrade is the only fault"
                             .formatted(VersionCheck.NAME));
         }
-        return sentences;
+        return sentences.stream().map(Bound.Kind.SKIPPED_CHECK::saying).toList();
     }
 
     private static List<String> listUnpromised(RunSpec spec) {

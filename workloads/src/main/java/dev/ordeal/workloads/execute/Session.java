@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.execute;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.history.HistoryWriter;
@@ -8,6 +9,7 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Drive;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.nemesis.virtual.ContainerNotes;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
@@ -213,13 +215,16 @@ public final class Session {
     void writeFacts(long originNanos, List<String> moreNotes) {
         List<String> sentences = new ArrayList<>(RecordFacts.listReservations(scenario));
         sentences.addAll(moreNotes);
+        List<Bound> bounds = new ArrayList<>(RecordFacts.listSkippedChecks(scenario));
+        bounds.addAll(new ContainerNotes(directory.nodes()).bounds());
         RunFacts facts =
                 RecordFacts.of(
                         scenario,
                         originNanos,
                         beganAt,
                         options.output().repeatCommand().apply(directory),
-                        sentences);
+                        sentences,
+                        bounds);
         directory.write(options.purpose().isOfSearch() ? facts.inSearch() : facts);
     }
 

@@ -14,7 +14,7 @@ import dev.ordeal.results.record.EncryptedLinks;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.results.report.advice.ErrorWarnings;
+import dev.ordeal.results.report.advice.UncheckedErrors;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.Failure;
@@ -145,7 +145,13 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                         ? plan
                         : plan.ignoring(programs.stream().map(CheckProgram::name).toList());
         directory.write(
-                RecordFacts.of(judged, 0, OffsetDateTime.now(ZoneId.systemDefault()), "", List.of())
+                RecordFacts.of(
+                                judged,
+                                0,
+                                OffsetDateTime.now(ZoneId.systemDefault()),
+                                "",
+                                List.of(),
+                                List.of())
                         .inSearch());
         UserChecks.write(directory, plan, earlier);
         CleanStartRun.discardEarlier(directory);
@@ -181,7 +187,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                                 directory.expected(),
                                 RunInputs.takeUsedFiles(directory),
                                 EncryptedLinks.notes(directory),
-                                ErrorWarnings.of(directory, history).byStatus(),
+                                UncheckedErrors.of(directory, history).byStatus(),
                                 LateMessageFile.read(directory.path()))
                         : Outcome.Trace.NONE;
         return new Outcome(

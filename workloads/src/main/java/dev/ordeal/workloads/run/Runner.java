@@ -3,6 +3,7 @@ package dev.ordeal.workloads.run;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.events.Interruption;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.Incident;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -229,6 +230,9 @@ public final class Runner {
     /// Ends the load, and cuts the run short if healing and final reads take longer than [#AFTER_INTERRUPT_NANOS]. During the start, it
     /// cuts the run short at once.
     public void interrupt() {
+        if (stop.loadOver().isDone() && recorder.phase() != RunPhase.END) {
+            recorder.add(Interruption::afterLoad);
+        }
         stop.endLoadEarly(LoadEnded.INTERRUPTED);
         long limit = recorder.phase() == RunPhase.START ? 0 : AFTER_INTERRUPT_NANOS;
         var unused = scheduler.after(limit, stop::cutShort);
@@ -238,7 +242,7 @@ public final class Runner {
     private void endLoadOnViolation(ViolationWatch.Seen seen) {
         if (!stop.loadOver().isDone()) {
             violation = recorder.recordViolation(seen);
-            stop.endLoadEarly("a violation was seen");
+            stop.endLoadEarly(LoadEnded.VIOLATION_SEEN);
         }
     }
 

@@ -123,7 +123,7 @@ public final class Trial {
         for (int i = 0; i < declared.size(); i++) {
             Finding finding = findings.get(i);
             List<String> details = new ArrayList<>(declared.get(i).comparisons(draft.history()));
-            details.addAll(finding.details().warnings());
+            finding.bounds().forEach(bound -> details.add(bound.sentence()));
             if (neverSawWork.contains(declared.get(i))
                     && finding.verdict() instanceof Verdict.Valid) {
                 details.add(

@@ -20,6 +20,7 @@ import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.judge.HistoryChecks;
 import dev.ordeal.checker.nodes.NodeFailures;
+import dev.ordeal.checker.progress.OperationProgress;
 import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.LogInvariant;
@@ -29,8 +30,9 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.report.ReportedRun;
-import dev.ordeal.results.report.advice.ErrorWarnings;
+import dev.ordeal.results.report.advice.UncheckedErrors;
 import dev.ordeal.results.report.files.Reports;
+import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.html.HtmlReport;
 import dev.ordeal.results.report.summary.Summary;
 import dev.ordeal.results.report.text.TextReport;
@@ -120,17 +122,18 @@ public record JudgedRun(
         return judged;
     }
 
-    /// Runs the judge, and adds what only the folder of the run shows: warnings about errors, unmatched log invariants, a planted
+    /// Runs the judge, and adds what only the folder of the run shows: its bounds, unmatched log invariants, a planted
     /// bug that did not show, and explanations from the logs of the nodes.
     private static Judgement judgeRecord(
             RunDirectory directory, RunRecord run, Judge judge, Bounds bounds) {
         RunFacts facts = directory.facts();
         Judgement ofChecks = StoredFindings.keepAssumptions(directory, judge.judge(run, bounds));
-        Judgement judgement =
-                ErrorWarnings.of(directory, run.history())
-                        .addTo(
-                                flagMissedPlantedBug(
-                                        facts, flagUnmatchedInvariants(directory, run, ofChecks)));
+        Judgement flagged =
+                flagMissedPlantedBug(facts, flagUnmatchedInvariants(directory, run, ofChecks));
+        Judgement bounded =
+                UncheckedErrors.of(directory, run.history())
+                        .addTo(FolderBounds.of(directory).addTo(flagged, run));
+        Judgement judgement = StoredFindings.keepOldVerdict(directory, bounded);
         boolean simulated = facts.cluster().equals(ClusterKind.SIM.toString());
         return run.nodes().isEmpty() || simulated
                 ? new NodeLogs(directory, facts.originNanos(), run.history()).explain(judgement)
@@ -156,7 +159,7 @@ public record JudgedRun(
         if (page != null) {
             Folders.write(page, HtmlReport.of(reported));
         }
-        List<String> remarks = collectRemarks(directory, facts, run.history());
+        List<String> remarks = collectRemarks(directory, run, judgement);
         if (judgement.violated().isEmpty() && isUsersReplicatedStore(directory, run)) {
             remarks.addAll(run.facts().hints());
         }
@@ -185,22 +188,24 @@ public record JudgedRun(
 
     /// Collects the notes that the text of the report does not have.
     private static List<String> collectRemarks(
-            RunDirectory directory, RunFacts facts, History history) {
+            RunDirectory directory, RunRecord run, Judgement judgement) {
+        History history = run.history();
         List<String> remarks = new ArrayList<>();
         OldData.noteIn(history).map(Printable::line).ifPresent(remarks::add);
         LateWork.noteIn(history).ifPresent(remarks::add);
         NodeFailures.quoteExcused(history).values().stream()
                 .map(Secrets.KNOWN::masked)
                 .forEach(remarks::add);
-        if (!facts.ofSearch()) {
-            directory
-                    .expected()
-                    .forEach((what, happened) -> {
-                        if (!happened) {
-                            remarks.add("never in this run: " + Printable.line(what));
-                        }
-                    });
+        if (judgement.violated().isEmpty()) {
+            OperationProgress.findSlowRecovery(run).map(Printable::line).ifPresent(remarks::add);
         }
+        if (!(judgement.verdict() instanceof Verdict.Valid)) {
+            remarks.addAll(FolderBounds.of(directory).toNotes());
+        }
+        // The verdict, or a warning of an old record, may have said it already.
+        String sentence = judgement.verdict().sentence();
+        remarks.removeIf(sentence::endsWith);
+        judgement.findings().forEach(finding -> remarks.removeAll(finding.details().warnings()));
         return remarks;
     }
 
@@ -340,11 +345,10 @@ public record JudgedRun(
         if (page != null) {
             Folders.write(page, HtmlReport.of(null, history, List.of(), judgement));
         }
-        List<String> notes = new ArrayList<>(history.notes());
-        judgement.findings().forEach(finding -> notes.addAll(finding.details().overlooked()));
+
         String text = report.apply(history, judgement);
         return new JudgedRun(
-                judgement, history.size(), List.copyOf(notes), text, text, List.of(), page);
+                judgement, history.size(), history.notes(), text, text, List.of(), page);
     }
 
     /// The same with one more note, which its stored reports do not have.
@@ -373,7 +377,7 @@ public record JudgedRun(
             }
             if (text.lines().count() > 1) {
                 // A reader who scrolled to the end needs the verdict there.
-                TextReport.warnings(judgement).forEach(out::println);
+                Findings.listLimits(judgement).forEach(out::println);
                 out.println(lastLine());
             }
         }
@@ -393,14 +397,17 @@ public record JudgedRun(
                 summary.verdict().toUpperCase(Locale.ROOT) + ": " + sentence + remarks);
     }
 
-    /// The remarks for the last line: what may have kept the run from a verdict, and what has slowed it down.
+    /// The remarks for the last line: what may have kept the run from a verdict, and what has slowed it down. A valid run has
+    /// them as bounds.
     private Stream<String> describeEnvironment() {
-        List<String> incidents =
-                judgement.verdict() instanceof Verdict.Undecided
-                        ? judgement.incidents()
-                        : List.of();
-        return Stream.concat(
-                incidents.stream().limit(MAX_NAMED_INCIDENTS), judgement.slowdown().stream());
+        return switch (judgement.verdict()) {
+            case Verdict.Valid ignored -> Stream.empty();
+            case Verdict.Violated ignored -> judgement.slowdown().stream();
+            case Verdict.Undecided ignored ->
+                    Stream.concat(
+                            judgement.incidents().stream().limit(MAX_NAMED_INCIDENTS),
+                            judgement.slowdown().stream());
+        };
     }
 
     public ObjectNode json() {

@@ -5,6 +5,7 @@ import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.UndecidedReason;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.results.record.RunDirectory;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Judges a record again without losing what was found before. A check that does not run to its end here keeps its finding from
 /// `verdict.json`, with a mark.
@@ -28,7 +30,7 @@ public final class StoredFindings {
     /// The judgement of a stored run, for commands that go on from its violation.
     public static Judgement judge(RunDirectory directory, RunRecord record) {
         Judgement today = keepAssumptions(directory, new Judge().judge(record, Bounds.defaults()));
-        return keep(directory, today, false);
+        return keep(directory, keepOldVerdict(directory, today), false);
     }
 
     /// Keeps the stored finding on whether the run has tested enough, if its history has no goal by which to judge that again. An
@@ -37,6 +39,30 @@ public final class StoredFindings {
         Predicate<Finding> lacksGoal =
                 finding -> finding.undecidedReason().equals(Optional.of(UndecidedReason.NO_GOAL));
         return replace(directory, today, lacksGoal, lacksGoal.negate());
+    }
+
+    /// Keeps the warnings of a record from before bounds, and its valid findings that today's rules only doubt.
+    static Judgement keepOldVerdict(RunDirectory directory, Judgement today) {
+        if (!directory.predatesBounds()) {
+            return today;
+        }
+        Map<String, Finding> storedByCheck = readFindings(directory);
+        return new Judgement(
+                today.findings().stream()
+                        .map(finding -> keepOldFinding(finding, storedByCheck.get(finding.check())))
+                        .toList());
+    }
+
+    private static Finding keepOldFinding(Finding today, @Nullable Finding stored) {
+        if (stored == null) {
+            return today;
+        }
+        return today.isUndecidedBecause(UndecidedReason.WEAKENED)
+                        && stored.verdict() instanceof Verdict.Valid
+                ? marked(
+                        stored,
+                        "its release did not have this doubt: " + today.verdict().sentence())
+                : today.withWarningsOf(stored);
     }
 
     /// @param wasCutShort whether an interrupt or the time limit ended the judge, so that no undecided check has run to its end

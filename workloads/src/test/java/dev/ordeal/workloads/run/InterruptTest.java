@@ -6,9 +6,11 @@ import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.events.Interruption;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Injection;
@@ -103,7 +105,36 @@ final class InterruptTest {
     }
 
     @Test
-    void theLastLineSaysThatTheRunWasCutShort() {
+    void anInterruptAfterTheLoadIsRecordedToo() {
+        RunSpec spec =
+                new TestSpec(new PrimaryBackup().name(), ClusterKind.SIM)
+                        .time(Duration.ofSeconds(2))
+                        .nodes(2)
+                        .spec();
+        Scenario scenario = Scenario.of(spec, Simulation.calm(spec));
+        try (Cluster cluster = Simulation.cluster(scenario, folder, time)) {
+            Runner runner = new Runner(scenario, cluster, history, 0);
+            time.runUntil(runner.start());
+            var run = runner.run();
+            interruptAfterLoad(runner);
+            time.runUntil(run);
+            runner.close();
+        }
+
+        assertThat(history.history().nemesis(LoadEnded.class)).noneMatch(LoadEnded::wasInterrupted);
+        assertThat(Interruption.isIn(history.history())).isTrue();
+    }
+
+    private void interruptAfterLoad(Runner runner) {
+        if (runner.progress().phase().compareTo(RunPhase.LOAD) > 0) {
+            runner.interrupt();
+        } else {
+            var unused = time.after(SECOND / 10_000, () -> interruptAfterLoad(runner));
+        }
+    }
+
+    @Test
+    void anInterruptedRunIsUndecided() {
         long unused = interrupt(false);
         RunRecord run =
                 new RunRecord(
@@ -113,7 +144,7 @@ final class InterruptTest {
                         Expectations.none());
         Summary summary = Summary.of(new Judge().judge(run, Bounds.defaults()));
 
-        assertThat(summary.verdict()).isEqualTo("valid");
-        assertThat(summary.sentence()).endsWith("but the run was cut short");
+        assertThat(summary.verdict()).isEqualTo("undecided");
+        assertThat(summary.sentence()).startsWith("the run was interrupted after");
     }
 }

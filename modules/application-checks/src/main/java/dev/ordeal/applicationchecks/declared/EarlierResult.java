@@ -1,5 +1,8 @@
 package dev.ordeal.applicationchecks.declared;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
@@ -11,22 +14,31 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param hasPassed whether it was valid at one of them
 /// @param suspicion the first violation that did not look like late work; null: none
-public record EarlierResult(boolean hasPassed, @Nullable String suspicion, List<String> warnings) {
+/// @param bounds those of the reads at which it was valid
+public record EarlierResult(
+        boolean hasPassed,
+        @Nullable String suspicion,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Bound> bounds) {
     public static final EarlierResult NONE = new EarlierResult(false, null, List.of());
 
     public EarlierResult {
-        warnings = List.copyOf(warnings);
+        bounds = List.copyOf(bounds);
     }
 
     /// Adds the finding of the next read.
     public EarlierResult then(Finding finding) {
-        boolean isFirstSuspicion =
-                suspicion == null && finding.isUndecidedBecause(UndecidedReason.UNCLEAR_IF_LATE);
         return new EarlierResult(
                 hasPassed || finding.verdict() instanceof Verdict.Valid,
-                isFirstSuspicion ? LateWork.awaited(finding) : suspicion,
-                Stream.concat(warnings.stream(), finding.details().warnings().stream())
-                        .distinct()
-                        .toList());
+                suspicion == null ? findSuspicion(finding) : suspicion,
+                Stream.concat(bounds.stream(), finding.bounds().stream()).distinct().toList());
+    }
+
+    private static @Nullable String findSuspicion(Finding finding) {
+        if (finding.isUndecidedBecause(UndecidedReason.WEAKENED)) {
+            return finding.verdict().sentence();
+        }
+        return finding.isUndecidedBecause(UndecidedReason.UNCLEAR_IF_LATE)
+                ? LateWork.awaited(finding)
+                : null;
     }
 }

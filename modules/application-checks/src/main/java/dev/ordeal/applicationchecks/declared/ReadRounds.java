@@ -1,5 +1,6 @@
 package dev.ordeal.applicationchecks.declared;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.UndecidedReason;
@@ -126,19 +127,24 @@ final class ReadRounds {
                             name + " had nothing to check: " + rounds.getLast().whyEmpty));
         }
         Verdict valid = new Verdict.Valid(tested.orElse(rounds.getLast()).valid);
-        Finding finding = new Finding(name, valid, Map.of()).withWarnings(warnings());
+        Finding finding = reviewWaiting(new Finding(name, valid, Map.of()));
         // Otherwise an earlier run of the same plan has made the comparison.
         return tested.map(round -> finding.comparing(round.compared())).orElse(finding);
     }
 
-    /// Without `wait`, nothing tells unfinished work from a violation whose evidence has expired.
-    private List<String> warnings() {
+    /// Limits the finding of a check without `wait` that passed only after waiting. What was missing and has appeared was late work.
+    /// But nothing tells whether a row that has disappeared was unfinished work, or a violation whose evidence has expired.
+    private Finding reviewWaiting(Finding finding) {
         List<Evidence> excused = firstOf(round -> round.missing);
         if (!check.waits() || check.statesWait() || excused.isEmpty()) {
-            return earlier.warnings();
+            String doubt = earlier.suspicion();
+            return doubt == null ? finding.withBounds(earlier.bounds()) : finding.withDoubt(doubt);
         }
-        return List.of(
+        String sentence =
                 "a check passed only after waiting. At first, %s. Add  wait: true  to it if that is unfinished work, or  wait: false  if it must never happen"
-                        .formatted(excused.getFirst().sentence()));
+                        .formatted(excused.getFirst().sentence());
+        return check.promise() instanceof NoRows
+                ? finding.withDoubt(sentence)
+                : finding.withBound(Bound.Kind.LATE_WORK, sentence);
     }
 }

@@ -1,11 +1,13 @@
 package dev.ordeal.applicationchecks.serial;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.Details;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Rule;
+import dev.ordeal.checker.StoredWarnings;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
@@ -276,7 +278,8 @@ public record SerialCheck(
                                         .formatted(passed, results.size())),
                         List.of(),
                         details(results, Map.of(), null))
-                .comparing(Compared.of(passed, Unit.PAIR));
+                .comparing(Compared.of(passed, Unit.PAIR))
+                .withBounds(listBounds(results));
     }
 
     private static List<Evidence> evidence(List<Anomaly> anomalies) {
@@ -301,10 +304,7 @@ public record SerialCheck(
                 .distinct();
     }
 
-    private static Details details(
-            List<PairResult> results,
-            Map<String, Object> figures,
-            @Nullable UndecidedReason reason) {
+    private static List<Bound> listBounds(List<PairResult> results) {
         List<String> noise =
                 results.stream()
                         .flatMap(result -> result.noise().stream())
@@ -317,6 +317,15 @@ public record SerialCheck(
                         : Stream.of(
                                 "fields that differ between equal serial runs were not compared: "
                                         + String.join(", ", noise));
+        return Stream.concat(notCompared(results), aboutNoise)
+                .map(Bound.Kind.NOT_COMPARABLE::saying)
+                .toList();
+    }
+
+    private static Details details(
+            List<PairResult> results,
+            Map<String, Object> figures,
+            @Nullable UndecidedReason reason) {
         Map<String, Object> withPairs = new LinkedHashMap<>(figures);
         withPairs.put(PAIRS, results);
         return new Details(
@@ -324,9 +333,9 @@ public record SerialCheck(
                 new TreeMap<>(),
                 null,
                 List.of(),
-                Stream.concat(notCompared(results), aboutNoise).toList(),
                 withPairs,
-                List.of(),
-                reason);
+                StoredWarnings.NONE,
+                reason,
+                null);
     }
 }

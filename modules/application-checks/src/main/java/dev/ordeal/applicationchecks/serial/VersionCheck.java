@@ -1,6 +1,7 @@
 package dev.ordeal.applicationchecks.serial;
 
 import dev.ordeal.applicationchecks.serial.VersionBatch.Stage;
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.Evidence;
@@ -132,7 +133,10 @@ public final class VersionCheck {
                         new Verdict.Valid(summary(requests.size(), states, usedOldObjects, fields)),
                         Map.of())
                 .comparing(fields == 0 ? compared : compared.and(fields, Unit.FIELD))
-                .withWarnings(findings.gaps.isEmpty() ? List.of() : List.of(gaps));
+                .withBounds(
+                        findings.gaps.isEmpty()
+                                ? List.of()
+                                : List.of(new Bound(Bound.Kind.NOT_COMPARABLE, gaps)));
     }
 
     private static Optional<Finding> violatedOrOpen(

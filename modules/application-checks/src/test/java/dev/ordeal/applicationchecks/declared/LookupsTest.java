@@ -156,7 +156,7 @@ class LookupsTest {
                     each    | false | [1]   | error | undecided | could not read
                     each    | true  | error | [1]   | valid     | each of 2
                     no_rows | false | []    | [1]   | violated  | found 1 row
-                    no_rows | ''    | [1]   | []    | valid     | At first, mine: the query found 1 row
+                    no_rows | ''    | [1]   | []    | undecided | At first, mine: the query found 1 row
                     unique  | false | [1]   | [1,1] | violated  | 2 times
                     unique  | ''    | [1]   | []    | valid     | no duplicate in 1 row
                     total   | false | 2     | 0     | valid     | lies between
@@ -181,9 +181,8 @@ class LookupsTest {
 
         Finding finding = check.judge(log.exactHistory(), PATIENCE);
         assertThat(finding.verdict().label()).isEqualTo(label);
-        assertThat(finding.verdict().sentence() + finding.details().warnings()).contains(words);
-        assertThat(finding.details().warnings().isEmpty())
-                .isEqualTo(!wait.isEmpty() || kind.equals("unique"));
+        assertThat(finding.verdict().sentence() + finding.bounds()).contains(words);
+        assertThat(finding.bounds().isEmpty()).isEqualTo(!wait.isEmpty() || !kind.equals("each"));
     }
 
     @Test

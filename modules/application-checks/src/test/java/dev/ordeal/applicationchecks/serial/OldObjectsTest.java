@@ -3,6 +3,7 @@ package dev.ordeal.applicationchecks.serial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.applicationchecks.serial.VersionBatch.Stage;
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
@@ -221,10 +222,10 @@ final class OldObjectsTest {
         return verdict.sentence();
     }
 
-    private String warningOfValidUpgrade() {
+    private String boundOfValidUpgrade() {
         Finding finding = upgrade();
         assertThat(finding.verdict()).isInstanceOf(Verdict.Valid.class);
-        return String.join("\n", finding.details().warnings());
+        return String.join("\n", finding.bounds().stream().map(Bound::sentence).toList());
     }
 
     @Test
@@ -234,7 +235,7 @@ final class OldObjectsTest {
         assertThat(finding.verdict()).isInstanceOf(Verdict.Valid.class);
         assertThat(finding.verdict().sentence())
                 .contains("in 1 mixed state and on objects from before the deployment");
-        assertThat(finding.details().warnings()).isEmpty();
+        assertThat(finding.bounds()).isEmpty();
     }
 
     @Test
@@ -271,7 +272,7 @@ final class OldObjectsTest {
         statusOfLimit = visit -> visit.isNewVersion ? 404 : 200;
         ignored = List.of("rows/lists/added/*/cents");
 
-        assertThat(warningOfValidUpgrade())
+        assertThat(boundOfValidUpgrade())
                 .contains("limit, which fails on a fresh key of the new version (HTTP 404)");
     }
 
@@ -279,7 +280,7 @@ final class OldObjectsTest {
     void objectsMayExpire() {
         statusOfLimit = visit -> visit.ageSeconds > 20 ? 410 : 200;
 
-        assertThat(warningOfValidUpgrade())
+        assertThat(boundOfValidUpgrade())
                 .contains("where it also fails on the new version alone (HTTP 410)");
     }
 
@@ -328,7 +329,7 @@ final class OldObjectsTest {
                 };
         read = visit -> Map.of("late", visit.row.getOrDefault("late", false));
 
-        assertThat(warningOfValidUpgrade())
+        assertThat(boundOfValidUpgrade())
                 .contains("show/late, which also varies on the new version alone");
     }
 
@@ -345,7 +346,7 @@ final class OldObjectsTest {
     void theNewVersionMayChangeAValue() {
         read = visit -> Map.of("price", visit.isNewVersion ? 8 : 7);
 
-        assertThat(warningOfValidUpgrade()).isEmpty();
+        assertThat(boundOfValidUpgrade()).isEmpty();
     }
 
     @Test
@@ -358,7 +359,7 @@ final class OldObjectsTest {
                                 "currency",
                                 visit.row.getOrDefault("currency", List.of()));
 
-        assertThat(warningOfValidUpgrade())
+        assertThat(boundOfValidUpgrade())
                 .contains(
                         "show/currency, which is missing on objects of the old version, and \"eur\" on new ones");
     }
@@ -381,7 +382,7 @@ final class OldObjectsTest {
     @Test
     void withoutAReadANewColumnThatDiffersIsNamed() {
         read = null;
-        assertThat(warningOfValidUpgrade()).isEmpty();
+        assertThat(boundOfValidUpgrade()).isEmpty();
 
         hasTrigger = false;
         assertThat(sentenceOf(Verdict.Undecided.class))

@@ -3,6 +3,7 @@ package dev.ordeal.applicationchecks.serial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.applicationchecks.serial.VersionBatch.Stage;
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.events.VersionChange;
@@ -181,7 +182,8 @@ final class VersionCheckTest {
         Finding finding = upgrade();
 
         assertThat(finding.verdict()).isInstanceOf(Verdict.Valid.class);
-        assertThat(finding.details().warnings())
+        assertThat(finding.bounds())
+                .map(Bound::sentence)
                 .singleElement()
                 .asString()
                 .contains("item, which lists only some of the keys");
@@ -235,7 +237,8 @@ final class VersionCheckTest {
     @Test
     void keysThatAreNotComparedAreCounted() {
         failsInMixedBatch = number -> number < 2;
-        assertThat(upgrade().details().warnings())
+        assertThat(upgrade().bounds())
+                .map(Bound::sentence)
                 .singleElement()
                 .asString()
                 .contains("the reads of 2 keys");

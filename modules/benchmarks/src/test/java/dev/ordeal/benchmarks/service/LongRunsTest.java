@@ -66,13 +66,11 @@ class LongRunsTest {
     void onlyARunWithFixedKeysSaysThatItsCheckBecameWeak() {
         Scenario fixed = plan("counter", Duration.ofMinutes(3), DataLoss.Kind.NONE);
 
-        assertThat(judged(fixed).findings())
-                .flatMap(finding -> finding.details().warnings())
-                .singleElement()
+        assertThat(judged(fixed).verdict())
+                .isInstanceOf(Verdict.Undecided.class)
+                .extracting(Verdict::sentence)
                 .asString()
                 .startsWith("the check became weak after");
-        assertThat(judged(fixed.retiringKeysIfLong()).findings())
-                .flatMap(finding -> finding.details().warnings())
-                .isEmpty();
+        assertThat(judged(fixed.retiringKeysIfLong()).verdict()).isInstanceOf(Verdict.Valid.class);
     }
 }

@@ -84,11 +84,13 @@ public final class VerifyCommand extends OrdealCommand {
         }
         RunRecord record;
         Path file;
+        boolean isOldRun = false;
         try {
             if (verdict == null) {
                 RunDirectory directory = RunDirectory.open(path);
                 file = directory.verdict();
                 record = JudgedRun.record(directory);
+                isOldRun = directory.predatesBounds();
             } else {
                 file = verdict;
                 String name = check.orElseThrow();
@@ -105,7 +107,7 @@ public final class VerifyCommand extends OrdealCommand {
             throw new WrongArgument("there is no %s to verify: create it with ordeal check", file);
         }
         try {
-            return verified(file, record);
+            return verified(file, record, isOldRun);
         } catch (IllegalArgumentException e) {
             out().println("NOT CONFIRMED: " + Failure.oneLine(String.valueOf(e.getMessage())));
             return 1;
@@ -113,9 +115,10 @@ public final class VerifyCommand extends OrdealCommand {
     }
 
     /// @throws IllegalArgumentException if the verdict contradicts itself
-    private int verified(Path file, RunRecord run) {
+    private int verified(Path file, RunRecord run, boolean isOldRun) {
         Recorded claimed = claimed(file);
-        List<Verification> all = Verification.of(claimed.judgement(), run, Bounds.defaults());
+        List<Verification> all =
+                Verification.of(claimed.judgement(), run, Bounds.defaults(), isOldRun);
         String follows = claimed.judgement().verdict().label();
         if (!claimed.verdict().equals(follows)) {
             throw new IllegalArgumentException(

@@ -166,6 +166,7 @@ record ExploredRuns(
         }
         summary.rows().forEach(listener::note);
         summary.rows().forEach(turn.tested()::addNote);
+        turn.addBoundsOfRun(summary.boundsOfTries().stream());
         summary.results().forEach((result, tries) -> turn.count(result, tries));
         // Triage may have taken the time of a search with findings.
         (summary.count(ExitCode.VIOLATED) > 0

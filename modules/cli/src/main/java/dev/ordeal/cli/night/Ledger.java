@@ -1,5 +1,6 @@
 package dev.ordeal.cli.night;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.record.Secrets;
@@ -32,6 +33,8 @@ final class Ledger {
     private final Map<String, Long> finishedRuns;
     private final Set<String> ended;
     private final Set<String> warnings;
+    private final Set<Bound> bounds;
+    private final Set<String> notes;
 
     private long savedNanos = System.nanoTime();
     private long savedSightings;
@@ -55,6 +58,8 @@ final class Ledger {
         this.finishedRuns = new HashMap<>(begun.done());
         this.ended = new LinkedHashSet<>(begun.ended());
         this.warnings = new CopyOnWriteArraySet<>(begun.night().warnings());
+        this.bounds = new CopyOnWriteArraySet<>(begun.night().bounds());
+        this.notes = new CopyOnWriteArraySet<>(begun.night().notes());
         begun.night().campaigns().forEach(campaign -> counts.put(campaign.name(), campaign));
     }
 
@@ -96,9 +101,19 @@ final class Ledger {
         save(finalCounts);
     }
 
-    /// Any thread may call it.
+    /// Says why something got no verdict. Any thread may call it.
     void warn(String warning) {
         warnings.add(Secrets.KNOWN.masked(warning));
+    }
+
+    /// Any thread may call it.
+    void addBound(Bound bound) {
+        bounds.add(new Bound(bound.kind(), Secrets.KNOWN.masked(bound.sentence())));
+    }
+
+    /// Any thread may call it.
+    void note(String note) {
+        notes.add(Secrets.KNOWN.masked(note));
     }
 
     boolean isSaveDue() {
@@ -161,7 +176,9 @@ final class Ledger {
                         night.sentence(),
                         List.copyOf(counts.values()),
                         List.of(),
-                        List.copyOf(warnings));
+                        List.copyOf(warnings),
+                        List.copyOf(bounds),
+                        List.copyOf(notes));
         return new Progress(
                 begun.input(),
                 begun.before(),

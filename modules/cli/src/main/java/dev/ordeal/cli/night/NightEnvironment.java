@@ -1,5 +1,6 @@
 package dev.ordeal.cli.night;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.cli.run.RunCommand;
 import dev.ordeal.nemesis.cluster.SuspensionWatch;
@@ -49,7 +50,7 @@ final class NightEnvironment implements AutoCloseable {
                 LocalTime.now(ZoneId.systemDefault())
                         .format(DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT));
         String line = Secrets.KNOWN.masked(Printable.line("incident at " + time + ": " + sentence));
-        ledger.warn(line);
+        ledger.addBound(new Bound(Bound.Kind.INCIDENT, line));
         out.println(line);
     }
 

@@ -62,7 +62,7 @@ record NightReport(Night night, Signatures signatures, Path folder) {
                                             "no verdict for %s: %s"
                                                     .formatted(run.command(), run.reason()))));
         }
-        night.warnings().forEach(warning -> out.println("warning: " + warning));
+        night.listRemarks().forEach(out::println);
         out.println("page: " + folder.resolve("index.html"));
         out.println("summary: " + summary());
         out.println(night.sentence());
@@ -107,10 +107,10 @@ record NightReport(Night night, Signatures signatures, Path folder) {
         for (Night.Campaign campaign : night.campaigns()) {
             List<JUnitReport.Case> cases = new ArrayList<>();
             boolean tested = campaign.runs() > campaign.failed();
-            String warnings = String.join("\n", night.warnings());
+            String remarks = String.join("\n", night.listRemarks());
             String kind = tested ? "" : "error";
             String problem = tested ? "" : "nothing was tested";
-            cases.add(new JUnitReport.Case("something is tested", kind, problem, warnings));
+            cases.add(new JUnitReport.Case("something is tested", kind, problem, remarks));
             campaign.tested()
                     .skipped()
                     .forEach(work ->

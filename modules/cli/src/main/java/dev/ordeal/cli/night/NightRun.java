@@ -108,7 +108,7 @@ final class NightRun {
                 print(counts);
             }
         }
-        violations.known().notes().forEach(note -> ledger.warn(Printable.line(note)));
+        violations.known().notes().forEach(note -> ledger.note(Printable.line(note)));
         return ledger.progress();
     }
 

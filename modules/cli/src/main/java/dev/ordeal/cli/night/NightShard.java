@@ -80,10 +80,8 @@ record NightShard(Night night, SortedMap<String, JsonNode> searches) {
         for (int index = 0; index < shards.size(); index++) {
             Night night = shards.get(index).night;
             Shard shard = campaign.shards().get(index).shard();
-            night.warnings()
-                    .forEach(warning ->
-                            out.printf(
-                                    "warning in shard %s: %s%n", shard, Printable.line(warning)));
+            night.listRemarks()
+                    .forEach(remark -> out.printf("shard %s, %s%n", shard, Printable.line(remark)));
             out.printf("shard %s: %s%n", shard, Printable.line(night.sentence()));
             codes.add(
                     Stream.of(ExitCode.values())

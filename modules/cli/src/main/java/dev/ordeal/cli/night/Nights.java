@@ -1,5 +1,6 @@
 package dev.ordeal.cli.night;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Campaign;
 import dev.ordeal.results.night.Night.Seen;
@@ -8,6 +9,7 @@ import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.workloads.campaign.Shard;
+import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +63,9 @@ record Nights(Path results) {
         String state = "not finished";
         List<Seen> seen = List.of();
         Night night =
-                new Night(name, suite, revision, now, "", 0, state, List.of(), seen, List.of());
+                new Night(
+                        name, suite, revision, now, "", 0, state, List.of(), seen, List.of(),
+                        List.of(), List.of());
 
         Progress begun =
                 new Progress(
@@ -134,12 +138,19 @@ record Nights(Path results) {
         List<Seen> seen = memory.seen();
         NightVerdict verdict = new NightVerdict(progress, seen, suite, hasEnded);
         List<String> warnings =
+                Stream.concat(night.warnings().stream(), verdict.warnings().stream())
+                        .distinct()
+                        .toList();
+        // If the night passes all the same, the suite allows these runs without a verdict.
+        boolean passes = verdict.exitCode() == ExitCode.VALID;
+        Stream<Bound> allowed =
+                passes ? warnings.stream().map(Bound.Kind.UNDECIDED_RUNS::saying) : Stream.empty();
+        List<String> allNotes =
                 Stream.of(
                                 notes,
-                                night.warnings(),
+                                night.notes(),
                                 memory.notes(),
-                                hasEnded ? lessCoverage(night, earlier) : List.<String>of(),
-                                verdict.warnings())
+                                hasEnded ? lessCoverage(night, earlier) : List.<String>of())
                         .flatMap(List::stream)
                         .distinct()
                         .toList();
@@ -154,7 +165,9 @@ record Nights(Path results) {
                         verdict.sentence(),
                         night.campaigns(),
                         seen,
-                        warnings);
+                        passes ? List.of() : warnings,
+                        Stream.concat(night.bounds().stream(), allowed).toList(),
+                        allNotes);
         NightReport report =
                 new NightReport(judged, memory.signatures(), Night.folder(results, night.night()));
         memory.signatures().write(results);
@@ -189,11 +202,11 @@ record Nights(Path results) {
                 .reversed();
     }
 
-    /// Warns about half the runs in the same time, and half the events in as many runs: so a slow machine causes one warning, not many.
+    /// Notes half the runs in the same time, and half the events in as many runs: so a slow machine causes one note, not many.
     private static List<String> lessCoverage(Night night, List<Night> earlier) {
         int from = Math.max(0, earlier.size() - COMPARED);
         List<Night> last = earlier.subList(from, earlier.size());
-        List<String> warnings = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
         for (Campaign now : night.campaigns()) {
             List<Campaign> before =
                     last.stream()
@@ -205,16 +218,16 @@ record Nights(Path results) {
                 continue;
             }
             double runsPerSecond = median(before, it -> it.runs() / it.seconds());
-            warnIfFewer(now, "runs", now.runs(), runsPerSecond * now.seconds(), warnings);
+            noteIfFewer(now, "runs", now.runs(), runsPerSecond * now.seconds(), notes);
             before.stream()
                     .flatMap(it -> it.coverage().keySet().stream())
                     .distinct()
                     .forEach(event -> {
                         double each = median(before, it -> events(it, event) / (double) it.runs());
-                        warnIfFewer(now, event, events(now, event), each * now.runs(), warnings);
+                        noteIfFewer(now, event, events(now, event), each * now.runs(), notes);
                     });
         }
-        return warnings;
+        return notes;
     }
 
     private static long events(Campaign campaign, String event) {
@@ -226,8 +239,8 @@ record Nights(Path results) {
         return sorted[sorted.length / 2];
     }
 
-    private static void warnIfFewer(
-            Campaign campaign, String what, long seen, double expected, List<String> warnings) {
+    private static void noteIfFewer(
+            Campaign campaign, String what, long seen, double expected, List<String> notes) {
         if (expected >= MIN_EXPECTED && seen <= expected / 2) {
             String same = what.equals("runs") ? "time" : "number of runs";
             String now = String.format(Locale.ROOT, "%s: %,d %s; ", campaign.name(), seen, what);
@@ -236,7 +249,7 @@ record Nights(Path results) {
                             Locale.ROOT,
                             "earlier nightly runs had about %,.0f in the same ",
                             expected);
-            warnings.add(now + before + same);
+            notes.add(now + before + same);
         }
     }
 }

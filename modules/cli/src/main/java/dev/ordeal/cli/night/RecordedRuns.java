@@ -1,5 +1,6 @@
 package dev.ordeal.cli.night;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Printable;
@@ -135,9 +136,11 @@ final class RecordedRuns {
             untried.forEach(combination ->
                     turn.tested().addNote("did not fit tonight: " + command(combination)));
             if (!untried.isEmpty()) {
-                turn.warn(
-                        "%s of its %s combinations did not fit tonight",
-                        untried.size(), combinations.size());
+                turn.addBound(
+                        new Bound(
+                                Bound.Kind.NOT_REACHED,
+                                "%s of its %s combinations did not fit tonight"
+                                        .formatted(untried.size(), combinations.size())));
             }
         }
     }
@@ -207,7 +210,10 @@ final class RecordedRuns {
                 turn.warn("no time was left to repeat seed %s after its incident", seed);
                 return turn.finishedRuns() < minRuns() ? result : new OutOfTime();
             }
-            turn.warn("seed %s was repeated after an incident", seed);
+            turn.addBound(
+                    new Bound(
+                            Bound.Kind.INCIDENT,
+                            "seed %s was repeated after an incident".formatted(seed)));
         }
     }
 
@@ -335,9 +341,11 @@ final class RecordedRuns {
                             spec.seed(), lower));
             return judged;
         }
-        turn.warn(
-                "the machine was overloaded, so seed %s was repeated with --rate %s",
-                spec.seed(), rate.get());
+        turn.addBound(
+                new Bound(
+                        Bound.Kind.SLOW_MACHINE,
+                        "the machine was overloaded, so seed %s was repeated with --rate %s"
+                                .formatted(spec.seed(), rate.get())));
         Judged repeated = record(plan(spec.seed()), executor);
         return isCut(repeated) ? judged : repeatIfOverloaded(repeated, executor);
     }
@@ -392,6 +400,11 @@ final class RecordedRuns {
         if (judgement.verdict() instanceof Verdict.Undecided undecided) {
             turn.tested().addUndecided(undecided.sentence(), judged.command);
         }
+        // Each incident is listed with its time.
+        turn.addBoundsOfRun(
+                judgement.bounds().stream()
+                        .filter(bound -> bound.kind() != Bound.Kind.INCIDENT)
+                        .map(bound -> bound.in("seed " + seed)));
         repetitions.noteSeed(turn, judged.plan, judgement);
         RunSummary.Measured measured = summary.figures();
         if (measured != null) {

@@ -69,7 +69,7 @@ record SimulatedRuns(Violations violations, NightTriage triage) {
                         });
     }
 
-    /// Other work than before breaks no promise, so it is only a warning.
+    /// Other work than before breaks no promise, so it is only a note.
     private static void compare(Turn turn, String revision)
             throws IOException, InterruptedException {
         long firstSeed = turn.seeds().firstFresh();
@@ -77,10 +77,10 @@ record SimulatedRuns(Violations violations, NightTriage triage) {
         for (String workload : turn.campaign().subjects()) {
             try {
                 for (String difference : turn.campaign().differences(workload, seeds, revision)) {
-                    turn.warn("%s differs from %s: %s", workload, revision, difference);
+                    turn.note("%s differs from %s: %s".formatted(workload, revision, difference));
                 }
             } catch (RecordException | UncheckedIOException e) {
-                turn.warn("%s", Failure.inOneLine(e));
+                turn.note(Failure.inOneLine(e));
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.cli.night;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.cli.run.StoredTests;
 import dev.ordeal.results.night.Signature;
@@ -63,7 +64,7 @@ record StoredPlans(
             environment.noteVerdict(spec);
         } else if (DockerEngine.isAway(spec)
                 && environment.awaitEngine(spec, () -> turn.hasTimeFor(spec.time()))) {
-            turn.warn("%s was repeated after an incident", file);
+            turn.addBound(new Bound(Bound.Kind.INCIDENT, file + " was repeated after an incident"));
             result = retest.run(planted);
         }
         if (result.answer() == Retest.Answer.COULD_NOT_TELL && turn.deadline().isCancelled()) {

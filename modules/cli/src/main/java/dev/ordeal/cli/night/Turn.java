@@ -1,5 +1,6 @@
 package dev.ordeal.cli.night;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
@@ -13,12 +14,14 @@ import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The turn of one campaign in a night: its time, its seeds, and what its runs have counted.
@@ -36,6 +39,7 @@ final class Turn {
 
     private final Campaign campaign;
     private final Ledger ledger;
+    private final Set<Bound.Kind> kindsOfBounds = EnumSet.noneOf(Bound.Kind.class);
     private final SeedOrder seeds;
     private final TestedLog tested;
     private final Share share;
@@ -112,6 +116,20 @@ final class Turn {
         count(Night.Campaign.EFFECTIVE + kindOfFault, times);
     }
 
+    void note(String note) {
+        ledger.note(campaign.name() + ": " + note);
+    }
+
+    void addBound(Bound bound) {
+        ledger.addBound(bound.in(campaign.name()));
+    }
+
+    /// Adds the bounds of one run, unless an earlier run had their kind.
+    void addBoundsOfRun(Stream<Bound> bounds) {
+        bounds.filter(bound -> kindsOfBounds.add(bound.kind())).forEach(this::addBound);
+    }
+
+    /// Says why something got no verdict.
     @SuppressWarnings("AnnotateFormatMethod") // Its annotation is not on the class path.
     void warn(String format, @Nullable Object... values) {
         ledger.warn(campaign.name() + ": " + String.format(Locale.ROOT, format, values));

@@ -3,6 +3,7 @@ package dev.ordeal.cli.run;
 import static dev.ordeal.checker.io.Json.JSON;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.cli.results.FaultTotals;
 import dev.ordeal.cli.results.OpportunityTotals;
@@ -14,6 +15,7 @@ import dev.ordeal.search.Tally;
 import dev.ordeal.search.Tally.Conclusion;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -111,6 +113,36 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
                 : faults;
     }
 
+    private static String describeUnmet(String expectation) {
+        return (expectation.startsWith(LogInvariant.EXPECTATION)
+                        ? "no log has "
+                        : "expected, but not seen in any run: ")
+                + Printable.line(expectation);
+    }
+
+    /// Lists each kind of bound with the first run that has it.
+    ///
+    /// @param tested the runs that count
+    private static List<Bound> listBounds(List<Run> runs, List<Run> tested) {
+        List<Bound> bounds =
+                new ArrayList<>(
+                        Bound.keepFirstOfEachKind(
+                                runs.stream()
+                                        .map(Run::summary)
+                                        .flatMap(run ->
+                                                run.bounds().stream()
+                                                        .map(bound ->
+                                                                bound.in("seed " + run.seed())))));
+        if (tested.size() < runs.size()) {
+            bounds.add(
+                    new Bound(
+                            Bound.Kind.UNDECIDED_RUNS,
+                            "%s of %s runs got too few answers to test their faults, and do not count"
+                                    .formatted(runs.size() - tested.size(), runs.size())));
+        }
+        return bounds;
+    }
+
     /// @param isWhole whether each kind of fault must have taken effect in these runs
     private static ExitCode print(List<SeveralResults> parts, boolean isWhole, PrintWriter out) {
         List<Run> runs = parts.stream().flatMap(part -> part.runs.stream()).toList();
@@ -120,21 +152,13 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
 
         Stream<String> notes = parts.stream().flatMap(part -> part.notes.stream());
         notes.distinct().forEach(note -> out.println("note: " + note));
-        neverHappened(runs)
-                .forEach(what ->
-                        out.println(
-                                "warning: expected, but not seen in any run: "
-                                        + Printable.line(what)));
+
         Map<ExitCode, Integer> counts = new EnumMap<>(ExitCode.class);
         runs.forEach(run -> counts.merge(code(run), 1, Integer::sum));
         Tally tally = new Tally().note(Conclusion.VIOLATION, counts.containsKey(ExitCode.VIOLATED));
         List<Run> tested = withoutSilentMinority(runs);
         tested.forEach(run -> tally.count(code(run), 1));
-        if (tested.size() < runs.size()) {
-            out.printf(
-                    "warning: %s of %s runs got too few answers to test their faults, and do not count%n",
-                    runs.size() - tested.size(), runs.size());
-        }
+
         long notRun = 0;
         for (SeveralResults part : parts) {
             if (part.rest != null) {
@@ -149,14 +173,15 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
                 Stream.concat(
                                 Stream.of(describeMissingFaults(tested))
                                         .filter(faults -> !faults.isEmpty()),
-                                neverHappened(runs).stream()
-                                        .filter(what -> what.startsWith(LogInvariant.EXPECTATION))
-                                        .map(what -> "no log has " + Printable.line(what)))
+                                neverHappened(runs).stream().map(SeveralResults::describeUnmet))
                         .collect(Collectors.joining("; "));
         ExitCode worst =
                 tally.note(Conclusion.NOT_EXERCISED, isWhole && !missing.isEmpty())
                         .conclusion(NEEDED)
                         .exitCode();
+        if (worst == ExitCode.VALID) {
+            listBounds(runs, tested).forEach(bound -> out.println(bound.toLine()));
+        }
         String sum =
                 Stream.of(ExitCode.VALID, ExitCode.VIOLATED, ExitCode.UNDECIDED, ExitCode.FAILED)
                         .map(code ->

@@ -84,6 +84,8 @@ final class MemoryTest {
                 "",
                 List.of(campaign),
                 List.of(),
+                List.of(),
+                List.of(),
                 List.of());
     }
 

@@ -42,7 +42,7 @@ final class EpisodeSearchIT {
                 .contains(
                         "did not recover from kill one:store",
                         "worker no longer gets to \"call POST /send\"")
-                .contains("warning in try 1", "warning in try 4", "First pass: 2 of 6 done");
+                .contains("note on try 1", "note on try 4", "First pass: 2 of 6 done");
     }
 
     @Test

@@ -57,7 +57,7 @@ final class HttpApiIT {
 
         assertThat(service.ordeal(0, RUN))
                 .containsPattern("upload +without any fault +\\d+ × 200\n")
-                .doesNotContain("Warning");
+                .doesNotContain("Bound (unchecked-errors)");
         assertThat(directory.resolve("results/latest/history.jsonl"))
                 .content()
                 .contains("\"retryAfter\":61");
@@ -114,13 +114,13 @@ final class HttpApiIT {
     }
 
     @Test
-    void anErrorWithoutAFaultIsAWarningWithItsExceptionUntilALineMakesItAViolation()
+    void anErrorWithoutAFaultIsABoundWithItsExceptionUntilALineMakesItAViolation()
             throws IOException {
         String line = "no errors: {no_errors: 500}";
 
         assertThat(service("raises", PAGES, "").ordeal(0, RUN))
                 .containsSubsequence(
-                        "Warning:",
+                        "Bound (unchecked-errors):",
                         "without any fault got HTTP 500 (upload)",
                         "app logged \"KeyError: 'thumbnail'\"",
                         line);

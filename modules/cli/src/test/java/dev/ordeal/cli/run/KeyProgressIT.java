@@ -54,9 +54,9 @@ final class KeyProgressIT {
     }
 
     @Test
-    void aKeyThatRecoversLateGetsAWarning() throws IOException {
+    void aKeyThatRecoversLateGetsANote() throws IOException {
         assertThat(run(0, "200, 503, k3", ""))
-                .containsPattern("Warning: recovery was slow: \"work of k3\" .* 2\\d\\d s after");
+                .containsPattern("Note: recovery was slow: \"work of k3\" .* 2\\d\\d s after");
     }
 
     @Test
@@ -72,7 +72,7 @@ final class KeyProgressIT {
 
     @Test
     void aWholeKindGetsTheSameTime() throws IOException {
-        assertThat(run(0, "200, 503, k1, k2, k3", "")).contains("Warning: recovery was slow");
+        assertThat(run(0, "200, 503, k1, k2, k3", "")).contains("Note: recovery was slow");
     }
 
     @Test
@@ -88,6 +88,6 @@ final class KeyProgressIT {
                                 0,
                                 "200, 503, k3",
                                 "  last: {http: \"POST /work/{key}\", fail: [503], weight: 1, at: end}\n"))
-                .contains("Warning: recovery was slow: \"last of k3\"");
+                .contains("Note: recovery was slow: \"last of k3\"");
     }
 }

@@ -62,7 +62,8 @@ final class LateWorkIT {
         describe("30", DECLARED);
         assertThat(ordeal(0, RUN + "virtual"))
                 .contains(
-                        "waited 45 s after healing", "Warning: a check passed only after waiting");
+                        "waited 45 s after healing",
+                        "Bound (late-work): a check passed only after waiting");
         Files.delete(directory.resolve("ordeal.yaml"));
         assertThat(ordeal(0, "check DIR/results/latest")).contains("submit operations was found");
     }
@@ -166,7 +167,7 @@ final class LateWorkIT {
     }
 
     @Test
-    void aSearchWarnsOnceOfACheckThatWaited() throws IOException {
+    void aSearchNamesOnceTheBoundOfACheckThatWaited() throws IOException {
         describe("3", DECLARED);
         assertThat(
                         ordeal(
@@ -176,9 +177,9 @@ final class LateWorkIT {
     }
 
     @Test
-    void aCheckThatStatesItsWaitGetsNoWarning() throws IOException {
+    void aCheckThatStatesItsWaitHasNoBound() throws IOException {
         describe("30", DECLARED.replace("}\"}", "}\", wait: true}"));
-        assertThat(ordeal(0, RUN + "virtual")).contains("waited 45 s").doesNotContain("Warning");
+        assertThat(ordeal(0, RUN + "virtual")).contains("waited 45 s").doesNotContain("late-work");
     }
 
     /// The fourth try reads again after two minutes, when the jobs have expired.

@@ -113,6 +113,7 @@ final class SeveralRunsTest {
                         isSilent ? "undecided" : verdict,
                         "",
                         List.of(),
+                        List.of(),
                         figures));
     }
 

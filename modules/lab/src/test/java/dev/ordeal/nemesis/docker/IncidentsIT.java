@@ -124,7 +124,8 @@ final class IncidentsIT {
             Night night = Night.read(run.directory.resolve("results"), "2027-03-31").orElseThrow();
             assertThat(night.signatures()).isEmpty();
             assertThat(night.campaigns().getFirst().valid()).isOne();
-            assertThat(night.warnings()).anyMatch(warning -> warning.startsWith("incident at "));
+            assertThat(night.bounds())
+                    .anyMatch(bound -> bound.sentence().startsWith("incident at "));
             assertThat(run.directory.resolve("results/nights/2027-03-31/summary.md"))
                     .content()
                     .contains("Docker engine");

@@ -14,6 +14,10 @@ public final class NightMigration {
         tree.path("campaigns").forEach(NightMigration::upgradeCampaign);
         tree.path("signatures").forEach(NightMigration::upgradeSeen);
         tree.path("all").forEach(NightMigration::upgradeSightings);
+        if (tree instanceof ObjectNode night && night.has("warnings")) {
+            // Before format 7, these were among the warnings, where they stay.
+            addLists(night, "bounds", "notes");
+        }
         if (tree instanceof ObjectNode progress && progress.has("before")) {
             upgrade(progress.path("before"));
             upgrade(progress.path("night"));

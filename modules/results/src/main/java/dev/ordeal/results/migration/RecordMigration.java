@@ -59,6 +59,11 @@ public final class RecordMigration {
         }
     }
 
+    /// Whether the run of this `spec.json` was judged by a release that warned where today's doubt, or name a bound.
+    public static boolean predatesBounds(JsonNode spec) {
+        return spec.path("formatVersion").asInt(0) < 7;
+    }
+
     /// The first releases stored no effect, so the verb of the request tells it.
     private static void addEffect(ObjectNode request) {
         if (request.has("effect")) {

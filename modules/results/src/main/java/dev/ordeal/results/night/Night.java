@@ -1,5 +1,6 @@
 package dev.ordeal.results.night;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.results.migration.NightMigration;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.StoredJson;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /// @param startedAt ISO 8601, with the offset from UTC
 /// @param endedAt empty while the night is running, or if it was stopped
 /// @param signatures that were seen in this night, and those that are gone since this night; new ones first
+/// @param warnings why the night does not pass. In a night of a release before 0.7.0, also its bounds and notes
+/// @param bounds what it has left out or made up for
+/// @param notes advice that does not bear on its exit code
 public record Night(
         String night,
         String suite,
@@ -36,7 +41,9 @@ public record Night(
         String sentence,
         List<Campaign> campaigns,
         List<Seen> signatures,
-        List<String> warnings) {
+        List<String> warnings,
+        List<Bound> bounds,
+        List<String> notes) {
     /// Orders the names of nights by their date, and then by their number within that date.
     public static final Comparator<String> ORDER =
             Comparator.<String, String>comparing(name ->
@@ -50,6 +57,18 @@ public record Night(
         campaigns = List.copyOf(campaigns);
         signatures = List.copyOf(signatures);
         warnings = List.copyOf(warnings);
+        bounds = List.copyOf(bounds);
+        notes = List.copyOf(notes);
+    }
+
+    /// Its warnings, bounds and notes, each as a line that says which it is.
+    public List<String> listRemarks() {
+        return Stream.of(
+                        warnings.stream().map("warning: "::concat),
+                        bounds.stream().map(Bound::toLine),
+                        notes.stream().map("note: "::concat))
+                .flatMap(Function.identity())
+                .toList();
     }
 
     public boolean hasEnded() {

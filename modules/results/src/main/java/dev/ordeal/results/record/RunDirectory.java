@@ -303,6 +303,12 @@ public record RunDirectory(Path path) {
                 json -> RecordMigration.upgrade("spec.json", json));
     }
 
+    /// Whether the run is from a release whose valid verdicts could have warnings.
+    public boolean predatesBounds() {
+        return RecordMigration.predatesBounds(
+                StoredJson.read(spec(), JsonNode.class, "is not a run's specification"));
+    }
+
     static String reason(IOException e) {
         return switch (e) {
             case AccessDeniedException denied -> "permission denied: " + denied.getFile();

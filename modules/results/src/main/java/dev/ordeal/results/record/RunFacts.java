@@ -2,6 +2,9 @@ package dev.ordeal.results.record;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.ordeal.checker.Bound;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param originNanos the monotonic clock (`System.nanoTime()`) at time 0 of the history; the nodes' streams use the same clock
 /// @param startedAt ISO 8601, with the offset from UTC
 /// @param reservations sentences to read with the verdict, such as what the system's maintainers do not promise
+/// @param bounds those that the plan and the cluster know of, and the history does not show
 /// @param ofSearch whether this run is one of a search with several seeds, which needs each kind of fault only once over all of them
 public record RunFacts(
         String workload,
@@ -41,10 +45,13 @@ public record RunFacts(
         String startedAt,
         String command,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> reservations,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                List<Bound> bounds,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ofSearch) {
     public RunFacts {
         faults = List.copyOf(faults);
         checks = List.copyOf(checks);
+        bounds = List.copyOf(bounds);
         reservations = List.copyOf(Objects.requireNonNullElse(reservations, List.of()));
         OffsetDateTime.parse(startedAt);
     }
@@ -90,6 +97,7 @@ public record RunFacts(
                 startedAt,
                 command,
                 reservations,
+                List.of(),
                 false);
     }
 
@@ -145,6 +153,7 @@ public record RunFacts(
                 startedAt,
                 command,
                 reservations,
+                bounds,
                 true);
     }
 

@@ -20,7 +20,7 @@ public final class StoredJson {
 
     private static final String FIELD = "formatVersion";
 
-    static final int VERSION = 6;
+    static final int VERSION = 7;
 
     private StoredJson() {}
 

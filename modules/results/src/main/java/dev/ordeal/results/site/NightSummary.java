@@ -66,7 +66,7 @@ public final class NightSummary {
                 "The page of this night: "
                         + link.apply("nights/" + night.night() + "/index.html")
                         + "\n");
-        night.warnings().forEach(warning -> lines.add("- " + Markdown.text(warning)));
+        night.listRemarks().forEach(remark -> lines.add("- " + Markdown.text(remark)));
         if (!night.signatures().isEmpty()) {
             violations();
         }

@@ -1,5 +1,6 @@
 package dev.ordeal.results.site;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -83,14 +84,14 @@ public record SearchPage(
     ///
     /// @param tries how many were counted: a resumed search may have more
     /// @param struck for each node and kind of fault, the tries in which that took effect
-    /// @param warnings for each HTTP status that no fault explains, that of the first try with it
+    /// @param errors for each HTTP status that no fault explains, the sentence of the first try with it
     public record Tested(
             int tries,
             Map<String, Count> checks,
             Map<String, Count> assertions,
             Map<String, Map<String, Count>> struck,
             StatusCounts statuses,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> warnings)
+            @JsonAlias("warnings") @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> errors)
             implements Serializable {
         public static final Tested NONE =
                 new Tested(0, Map.of(), Map.of(), Map.of(), StatusCounts.NONE, Map.of());
@@ -103,15 +104,15 @@ public record SearchPage(
         public Tested plus(Tested other) {
             Map<String, Map<String, Count>> both = new TreeMap<>(struck);
             other.struck.forEach((service, faults) -> both.merge(service, faults, Tested::sum));
-            Map<String, String> firstWarnings = new TreeMap<>(other.warnings);
-            firstWarnings.putAll(warnings);
+            Map<String, String> firstErrors = new TreeMap<>(other.errors);
+            firstErrors.putAll(errors);
             return new Tested(
                     tries + other.tries,
                     sum(checks, other.checks),
                     sum(assertions, other.assertions),
                     both,
                     statuses.plus(other.statuses),
-                    firstWarnings);
+                    firstErrors);
         }
 
         private static Map<String, Count> sum(Map<String, Count> one, Map<String, Count> other) {

@@ -51,6 +51,8 @@
   function showDoubts() {
     const open = night.campaigns.flatMap(doubts), warnings = night.warnings.map((warning) => el("p", { class: "warning" }, "⚠ " + warning));
     if (open.length || warnings.length) section({ id: "undecided" }, open.length ? "Undecided, and why" : "Warnings", open, warnings);
+    if (night.bounds.length) section({ id: "bounds" }, "Bounds", el("ul", {}, night.bounds.map(({ kind, sentence }) => el("li", {}, `${kind}: ${sentence}`))));
+    if (night.notes.length) section({ id: "notes" }, "Notes", el("ul", {}, night.notes.map((note) => el("li", {}, note))));
   }
 
   // ---------------------------------------------------------------- what was tested

@@ -63,7 +63,7 @@
 
   const [statusHead, ...statusRows] = tested.statuses.table;
   if (statusHead) {
-    section("statuses", "How the application answered", Object.values(tested.warnings).map((warning) => el("p", { class: "notice" }, "In one try, " + warning)), table(null, statusHead, statusRows));
+    section("statuses", "How the application answered", Object.values(tested.errors).map((error) => el("p", { class: "notice" }, "In one try, " + error)), table(null, statusHead, statusRows));
   }
 
   function cell(cells) {

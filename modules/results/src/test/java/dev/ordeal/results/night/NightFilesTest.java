@@ -92,12 +92,12 @@ final class NightFilesTest {
         new Signatures("2026-03-01", List.of()).write(results);
         Path file = results.resolve("signatures.json");
         String text = Files.readString(file);
-        assertThat(text).startsWith("{\n  \"formatVersion\" : 6,");
-        Files.writeString(file, text.replace(" : 6,", " : 7,"));
+        assertThat(text).startsWith("{\n  \"formatVersion\" : 7,");
+        Files.writeString(file, text.replace(" : 7,", " : 8,"));
         assertThatExceptionOfType(RecordException.class)
                 .isThrownBy(() -> Signatures.read(results))
                 .withMessageEndingWith(
-                        "signatures.json: a newer Ordeal wrote this, in version 7 of the format; this one reads up to version 6");
+                        "signatures.json: a newer Ordeal wrote this, in version 8 of the format; this one reads up to version 7");
     }
 
     private static Night night(String name, String startedAt) {
@@ -131,6 +131,8 @@ final class NightFilesTest {
                                 "",
                                 "0011223344",
                                 null)),
+                List.of(),
+                List.of(),
                 List.of());
     }
 }

@@ -49,7 +49,6 @@ final class SamplePages {
                                                 new TreeMap<>(Map.of("search", 1)),
                                                 Duration.ofMinutes(1),
                                                 List.of(),
-                                                List.of(),
                                                 Map.of("steps", 1_204_331)))));
         Files.writeString(
                 folder.resolve("cut.html"),

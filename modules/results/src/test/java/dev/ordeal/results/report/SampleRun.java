@@ -42,6 +42,8 @@ public final class SampleRun {
     private static final long ORIGIN = 5_000_000_000_000L;
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    /// The size and the features of a sample run.
+    ///
     /// @param oddValues writes values that would break a careless page, terminal or XML file
     public record Shape(
             int nodes,
@@ -231,7 +233,6 @@ public final class SampleRun {
                         null,
                         new TreeMap<>(Map.of("distinct values", byKey.size())),
                         Duration.ofNanos(12_500_000),
-                        List.of(),
                         List.of(),
                         Map.of("keys", byKey.size()));
         Finding linearizable =

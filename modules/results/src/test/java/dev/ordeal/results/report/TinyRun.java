@@ -82,7 +82,6 @@ public final class TinyRun {
                                                 List.of("process 0's read of v1: the value is v2"),
                                                 List.of(),
                                                 true))),
-                        List.of(),
                         Map.of());
         return new Judgement(
                 List.of(
@@ -130,6 +129,6 @@ public final class TinyRun {
 
     /// The details of a check of which only the time is known.
     static Details took(Duration time) {
-        return new Details(null, new TreeMap<>(), time, List.of(), List.of(), Map.of());
+        return new Details(null, new TreeMap<>(), time, List.of(), Map.of());
     }
 }

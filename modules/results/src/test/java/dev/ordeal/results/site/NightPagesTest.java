@@ -28,6 +28,8 @@ final class NightPagesTest {
                         "no violation",
                         List.of(),
                         List.of(),
+                        List.of(),
+                        List.of(),
                         List.of())
                 .write(results);
         new ResultsSite(results).refresh(Set.of());

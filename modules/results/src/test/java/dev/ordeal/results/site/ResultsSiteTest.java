@@ -57,6 +57,7 @@ final class ResultsSiteTest {
                         summary.verdict(),
                         summary.sentence(),
                         summary.violated(),
+                        List.of(),
                         summary.figures()));
         assertThat(update().getFirst().summary().seed()).isEqualTo(Long.MIN_VALUE + 1);
         assertThat(update().getFirst().summary().seed()).isEqualTo(Long.MIN_VALUE + 1);

@@ -78,6 +78,7 @@ final class SampleRuns {
                                 ? "stale read: process 4 read x=3 after x=5 was acknowledged"
                                 : "every check holds: linearizable register, commit, election",
                         verdict.equals("violated") ? List.of("linearizable register") : List.of(),
+                        List.of(),
                         figures));
     }
 

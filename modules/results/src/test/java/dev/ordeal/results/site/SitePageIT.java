@@ -66,7 +66,9 @@ final class SitePageIT {
                                             Map.of("elections", 7L),
                                             Night.Tested.UNKNOWN)),
                             List.of(),
-                            List.of("elections fell by half"))
+                            List.of("elections fell by half"),
+                            List.of(),
+                            List.of())
                     .write(results);
         }
         assertThat(open(""))
@@ -145,6 +147,8 @@ final class SitePageIT {
                                         "",
                                         "0123456789",
                                         null)),
+                        List.of(),
+                        List.of(),
                         List.of())
                 .write(results);
         ResultsSite site = new ResultsSite(results);
@@ -230,7 +234,9 @@ final class SitePageIT {
                                         details),
                                 new Night.Seen(
                                         "b", "wrong count", Night.State.NEW, 1, "", "a", details)),
-                        List.of("elections fell by half"))
+                        List.of("elections fell by half"),
+                        List.of(),
+                        List.of())
                 .write(results);
         new ResultsSite(results).refresh(Set.of());
 
@@ -279,6 +285,7 @@ final class SitePageIT {
                         odd,
                         odd,
                         List.of(odd),
+                        List.of(),
                         null));
         assertThat(open("")).contains("&lt;img src=x").doesNotContain("<img");
     }

@@ -80,7 +80,7 @@ public final class Exploration {
     private final SearchTriage triage;
     private final Set<String> announcedAnomalies = new HashSet<>();
 
-    private final Set<String> checksThatWarned = new HashSet<>();
+    private final Set<String> topicsOfAdvice = new HashSet<>();
 
     /// A violated try cancels earlier ones only once. It runs again after them, and could otherwise keep them from ever finishing.
     private final Set<Long> triesThatCancelled = ConcurrentHashMap.newKeySet();
@@ -387,9 +387,9 @@ public final class Exploration {
         if (index == 0) {
             result.notes().forEach(note -> listener.note("note: " + note));
         }
-        for (var warning : result.warnings().entrySet()) {
-            if (checksThatWarned.add(warning.getKey())) {
-                listener.note("warning in try %s: %s".formatted(index, warning.getValue()));
+        for (var advice : result.advice().entrySet()) {
+            if (topicsOfAdvice.add(advice.getKey())) {
+                listener.note("note on try %s: %s".formatted(index, advice.getValue()));
             }
         }
         result.excused()
@@ -427,6 +427,7 @@ public final class Exploration {
                         isLearned ? null : index,
                         result.syscalls(),
                         List.copyOf(triaged.evaluatedChecks),
+                        counts.keepNewKinds(result.bounds(), index),
                         /* isPlanUnknown= */ false);
         boolean knewRequests = plans.serial().filter(SerialSearch::knowsRequests).isPresent();
         journal.addUsedFiles(result.usedFiles());
@@ -464,7 +465,7 @@ public final class Exploration {
         }
         if (!measured.episodes().earlyEnd().isEmpty()) {
             listener.note(
-                    "warning in try %s: %s. Its remaining episodes are planned again"
+                    "note on try %s: %s. Its remaining episodes are planned again"
                             .formatted(index, measured.episodes().earlyEnd()));
         }
     }

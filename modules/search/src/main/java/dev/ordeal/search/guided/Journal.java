@@ -3,9 +3,12 @@ package dev.ordeal.search.guided;
 import static dev.ordeal.checker.io.Json.JSON;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.checker.Bound;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
@@ -61,6 +64,7 @@ public final class Journal implements AutoCloseable {
     /// @param unlearnedIndex the index of a try that the end of the search cut short or put out of order. It counts for the verdict, but a
     ///     resumed search runs it again. Null for all others
     /// @param evaluatedChecks those that came to a verdict
+    /// @param bounds those of the try whose kinds no earlier one had
     /// @param isPlanUnknown whether the planner would draw another plan for its index, so that nothing tells which experiments it had
     record Line(
             CoverageDelta lesson,
@@ -68,6 +72,8 @@ public final class Journal implements AutoCloseable {
             @Nullable Integer unlearnedIndex,
             SyscallCounter.Counts syscalls,
             List<String> evaluatedChecks,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                    List<Bound> bounds,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isPlanUnknown)
             implements Entry {}
 

@@ -1,5 +1,6 @@
 package dev.ordeal.search.guided;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.application.Measurements;
@@ -115,6 +116,8 @@ public final class MergedSearch {
                         List.copyOf(discoveries.values()),
                         List.copyOf(known.values()),
                         combined(SearchSummary::bounds, MergedSearch::union),
+                        Bound.keepFirstOfEachKind(
+                                summaries.stream().flatMap(each -> each.boundsOfTries().stream())),
                         combined(SearchSummary::syscalls, SyscallCounter.Counts::plus),
                         summaries.stream().anyMatch(SearchSummary::interrupted));
         if (!missing.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.ordeal.search.guided;
 
 import dev.ordeal.applicationchecks.serial.Anomaly;
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.search.experiment.Account;
 import dev.ordeal.search.experiment.Sighting;
@@ -38,6 +39,9 @@ final class SearchCounts {
     /// For each try that was undecided only because of anomalies of the serial check, their sites.
     private final List<List<FailureSite>> suspectTries = new ArrayList<>();
 
+    /// The first bound of each kind.
+    private final List<Bound> boundsOfTries = new ArrayList<>();
+
     private int tries;
     private long virtualNanos;
     private SyscallCounter.Counts syscalls = SyscallCounter.Counts.NONE;
@@ -58,6 +62,7 @@ final class SearchCounts {
             curve.put(tries, behavioursAfter(tries) + seen.behaviours().size());
         }
         discoveries.addAll(line.discoveries());
+        boundsOfTries.addAll(line.bounds());
         if (isDoubt(seen)) {
             doubts.merge(
                     seen.cause(),
@@ -105,6 +110,16 @@ final class SearchCounts {
         return Objects.requireNonNull(curve.floorEntry(count)).getValue();
     }
 
+    /// Returns the bounds of a try whose kinds no earlier try had, with the number of that try.
+    List<Bound> keepNewKinds(List<Bound> bounds, int index) {
+        return Bound.keepFirstOfEachKind(
+                bounds.stream()
+                        .filter(bound ->
+                                boundsOfTries.stream()
+                                        .noneMatch(seen -> seen.kind() == bound.kind()))
+                        .map(bound -> bound.in("try " + index)));
+    }
+
     boolean isFirstDoubtLike(Observation seen) {
         return isDoubt(seen) && !doubts.containsKey(seen.cause());
     }
@@ -133,6 +148,7 @@ final class SearchCounts {
                 discoveries.stream().filter(isKnown.negate()).toList(),
                 discoveries.stream().filter(isKnown).toList(),
                 bounds,
+                List.copyOf(boundsOfTries),
                 syscalls,
                 wasInterrupted);
     }

@@ -114,13 +114,15 @@ final class SearchPageWriter {
                                         isReached,
                                         failures.stream()
                                                 .anyMatch(reason -> reason.endsWith(name)))));
+        Map<String, String> errors = new TreeMap<>();
+        outcome.trace().errors().forEach((status, bound) -> errors.put(status, bound.sentence()));
         return new SearchPage.Tested(
                 1,
                 checks,
                 assertions,
                 struck(outcome.history(), !outcome.judgement().violated().isEmpty()),
                 StatusCounts.of(outcome.history()),
-                outcome.trace().errorWarnings());
+                errors);
     }
 
     private static Map<String, Map<String, SearchPage.Count>> struck(

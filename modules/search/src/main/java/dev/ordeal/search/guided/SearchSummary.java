@@ -1,6 +1,9 @@
 package dev.ordeal.search.guided;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.ordeal.checker.Bound;
 import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.search.Tally;
 import dev.ordeal.search.Tally.Conclusion;
@@ -23,6 +26,7 @@ import java.util.OptionalInt;
 /// @param doubts why tries got no verdict
 /// @param discoveries the bugs that are new, the most serious first
 /// @param known the known bugs that showed, which do not make the search violated
+/// @param boundsOfTries the first of each kind
 /// @param syscalls of the programs in the tries that reached their end, without triage
 /// @param interrupted whether a signal ended it, and not its budget
 public record SearchSummary(
@@ -34,6 +38,8 @@ public record SearchSummary(
         List<Discovery> discoveries,
         List<Discovery> known,
         SearchBounds bounds,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                List<Bound> boundsOfTries,
         SyscallCounter.Counts syscalls,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean interrupted) {
 

@@ -84,6 +84,9 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                     .ifPresent(lines::add);
             lines.addAll(first("Note: ", serial.notes()));
         }
+        if (summary.discoveries().isEmpty()) {
+            summary.boundsOfTries().forEach(bound -> lines.add(bound.toLine()));
+        }
         return lines;
     }
 

@@ -1,9 +1,11 @@
 package dev.ordeal.search.guided;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.failure.FailureOutput;
 import dev.ordeal.checker.nodes.NodeFailures;
+import dev.ordeal.checker.progress.OperationProgress;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.Try;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What a worker sends back for a try of the guided search.
@@ -28,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 /// @param bugs of the unshrunk plan; empty unless it is violated
 /// @param loadUntilEvidenceNanos for the bugs that showed during the load, how much of the load they need
 /// @param maskingChecks the violated checks, if a check of the user got no verdict beside them. A violated run does not wait for late work
-/// @param warnings by the name of a check or by a status, the first one
+/// @param bounds without those that the search accounts for by itself
+/// @param advice by its topic: notes that the user should read during the search, and only once
 /// @param excused quotes of the failures of nodes that were excused, by their kind
 /// @param refusal the error that [would rule out its size][SizeRefusal], if it is the trial of one; null: there is none
 /// @param cut why the run did not reach its end; null if it did
@@ -40,7 +44,8 @@ record TryResult(
         Map<BugId, List<Integer>> suspectEpisodes,
         Map<BugId, Long> loadUntilEvidenceNanos,
         List<String> maskingChecks,
-        Map<String, String> warnings,
+        List<Bound> bounds,
+        Map<String, String> advice,
         Map<String, String> excused,
         @Nullable String refusal,
         Outcome.@Nullable Cause cut,
@@ -74,7 +79,8 @@ record TryResult(
                                         (first, same) -> first)),
                 findLoadsUntilEvidence(bugs, plan, outcome),
                 maskingChecks(plan, outcome),
-                warnings(outcome),
+                listBounds(plan, outcome),
+                collectAdvice(outcome),
                 NodeFailures.quoteExcused(outcome.history()),
                 SizeRefusal.findIn(done).orElse(null),
                 outcome.cut() == null ? null : outcome.cut().cause(),
@@ -95,14 +101,22 @@ record TryResult(
         return lengths;
     }
 
-    private static Map<String, String> warnings(Outcome outcome) {
-        Map<String, String> warnings = new TreeMap<>(outcome.trace().errorWarnings());
-        for (Finding finding : outcome.judgement().findings()) {
-            finding.details()
-                    .warnings()
-                    .forEach(text -> warnings.putIfAbsent(finding.check(), text));
-        }
-        return warnings;
+    /// Other tries may test the mistakes and compare the pairs that this one could not.
+    private static List<Bound> listBounds(Scenario plan, Outcome outcome) {
+        Stream<Bound> ofChecks =
+                outcome.judgement().findings().stream()
+                        .filter(finding -> !plan.isSerialCheck(finding.check()))
+                        .flatMap(finding -> finding.bounds().stream())
+                        .filter(bound -> bound.kind() != Bound.Kind.UNTESTED_MISTAKE);
+        return Stream.concat(ofChecks, outcome.trace().errors().values().stream()).toList();
+    }
+
+    private static Map<String, String> collectAdvice(Outcome outcome) {
+        Map<String, String> advice = new TreeMap<>();
+        outcome.trace().errors().forEach((status, bound) -> advice.put(status, bound.sentence()));
+        OperationProgress.findSlowRecovery(outcome.record())
+                .ifPresent(note -> advice.put(OperationProgress.NAME, note));
+        return advice;
     }
 
     private static List<String> maskingChecks(Scenario plan, Outcome outcome) {
@@ -130,6 +144,7 @@ record TryResult(
                 List.of(),
                 Map.of(),
                 Map.of(),
+                List.of(),
                 List.of(),
                 Map.of(),
                 excused,

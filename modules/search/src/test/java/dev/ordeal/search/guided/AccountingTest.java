@@ -221,6 +221,7 @@ final class AccountingTest {
                     null,
                     SyscallCounter.Counts.NONE,
                     evaluatesCheck ? plan.checks() : List.of(),
+                    List.of(),
                     /* isPlanUnknown= */ false);
         }
 

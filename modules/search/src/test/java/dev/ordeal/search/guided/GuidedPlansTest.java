@@ -273,6 +273,7 @@ final class GuidedPlansTest {
                 List.of(),
                 List.of(),
                 NO_BOUNDS,
+                List.of(),
                 SyscallCounter.Counts.NONE,
                 interrupted);
     }
@@ -294,6 +295,7 @@ final class GuidedPlansTest {
                         found,
                         List.of(),
                         NO_BOUNDS,
+                        List.of(),
                         SyscallCounter.Counts.NONE,
                         false);
 
@@ -313,9 +315,9 @@ final class GuidedPlansTest {
 
         assertThat(
                         ShardFile.read(
-                                Files.writeString(file, json.replace("\"formatVersion\":3,", ""))))
+                                Files.writeString(file, json.replace("\"formatVersion\":4,", ""))))
                 .isEqualTo(shard);
-        Files.writeString(file, json.replace("\"formatVersion\":3", "\"formatVersion\":4"));
+        Files.writeString(file, json.replace("\"formatVersion\":4", "\"formatVersion\":5"));
         assertThatThrownBy(() -> ShardFile.read(file)).hasMessageContaining("a newer Ordeal");
     }
 

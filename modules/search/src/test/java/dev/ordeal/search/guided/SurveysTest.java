@@ -78,6 +78,7 @@ final class SurveysTest {
                 Map.of(),
                 Map.of(),
                 List.of(),
+                List.of(),
                 Map.of(),
                 Map.of(),
                 null,
@@ -158,6 +159,7 @@ final class SurveysTest {
                         null,
                         SyscallCounter.Counts.NONE,
                         List.of(),
+                        List.of(),
                         /* isPlanUnknown= */ false),
                 Path.of("plan.json"));
 
@@ -195,6 +197,7 @@ final class SurveysTest {
                         List.of(),
                         1,
                         SyscallCounter.Counts.NONE,
+                        List.of(),
                         List.of(),
                         /* isPlanUnknown= */ false));
 

@@ -201,8 +201,8 @@ final class LoggedRulesTest {
                     30; 1000; 1|2;  violated: n3 ended at index 2, but n1 had applied index 30
                     30; 1000; 1|7;  violated: n3 ended at index 7
                     30; 1000; 1|28; valid: .*its nodes agree
-                    9;  9000; 1|2;  valid: .*too few entries followed
-                    30; 10;   1|2;  valid: .*too few entries followed
+                    9;  9000; 1|2;  undecided: .*too few entries followed
+                    30; 10;   1|2;  undecided: .*too few entries followed
                     30; 1000; none; undecided: n3 logged no applied entry
                     """)
     void aFollowerIsBehindOnlyAfterFurtherWrites(

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.cluster.logs;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judge;
@@ -138,6 +139,6 @@ final class LoggedRun {
                 + ": "
                 + finding.verdict().sentence()
                 + " "
-                + finding.details().warnings();
+                + finding.bounds().stream().map(Bound::sentence).toList();
     }
 }

@@ -96,7 +96,7 @@ final class SeedReport {
         out.println(String.format(Locale.ROOT, "%s: %,d of %,d seeds", code, seeds, total.seeds()));
     }
 
-    /// Warns about a swarm that is large but never had what a load of its workload should have.
+    /// Prints a note on a swarm that is large but never had what a load of its workload should have.
     void printMissing() {
         Workload workload = Workload.named(work.workload()).orElseThrow();
         List<String> missing = Coverage.missing(workload, total.seeds(), total.coverage());
@@ -104,7 +104,7 @@ final class SeedReport {
             String all = String.join(", ", missing);
             out.printf(
                     Locale.ROOT,
-                    "warning: %,d seeds, and none had any of these: %s%n",
+                    "note: %,d seeds, and none had any of these: %s%n",
                     total.seeds(),
                     all);
         }

@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.files;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
@@ -43,7 +44,7 @@ public final class JUnitReport {
 
     public static String of(ReportedRun run) {
         String name = run.facts().map(facts -> "ordeal." + facts.workload()).orElse("ordeal");
-        String properties = run.facts().map(JUnitReport::properties).orElse("");
+        String properties = run.facts().map(JUnitReport::listProperties).orElse("");
         String suite = suite(name, properties, run.history(), run.judgement(), run.text());
         return DECLARATION + suite + "\n";
     }
@@ -80,7 +81,7 @@ public final class JUnitReport {
     private static String suite(
             String name, String properties, History history, Judgement judgement, String text) {
         List<Case> cases = new ArrayList<>();
-        StringBuilder elements = new StringBuilder(properties);
+        StringBuilder elements = new StringBuilder(wrapProperties(properties, judgement));
         double seconds = 0;
         for (Finding finding : judgement.findings()) {
             Verdict verdict = finding.verdict();
@@ -133,13 +134,20 @@ public final class JUnitReport {
         return "\n  <testcase" + attributes + time + ">" + result + "</testcase>";
     }
 
-    private static String properties(RunFacts facts) {
-        return "\n  <properties>"
-                + property("ordeal.command", facts.command())
+    /// Returns the element with these properties, and one for each bound; empty if there are none.
+    private static String wrapProperties(String properties, Judgement judgement) {
+        StringBuilder all = new StringBuilder(properties);
+        for (Bound bound : judgement.bounds()) {
+            all.append(property("ordeal.bound." + bound.kind().id(), bound.sentence()));
+        }
+        return all.isEmpty() ? "" : "\n  <properties>" + all + "\n  </properties>";
+    }
+
+    private static String listProperties(RunFacts facts) {
+        return property("ordeal.command", facts.command())
                 + property("ordeal.seed", Long.toString(facts.seed()))
                 + property("ordeal.cluster", facts.cluster())
-                + property("ordeal.startedAt", facts.startedAt())
-                + "\n  </properties>";
+                + property("ordeal.startedAt", facts.startedAt());
     }
 
     private static String property(String name, String value) {

@@ -2,7 +2,10 @@ package dev.ordeal.results.report.files;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.UndecidedReason;
@@ -43,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 /// @param verdict `valid`, `violated` or `undecided`; [#FAILED] or [#UNFINISHED] without a verdict
 /// @param sentence the result, or the reason why there is no verdict
 /// @param violated the names of the checks that found a violation
+/// @param bounds the first of each kind, if the run is valid
 /// @param figures null if they were not measured
 public record RunSummary(
         String startedAt,
@@ -56,6 +60,8 @@ public record RunSummary(
         String verdict,
         String sentence,
         List<String> violated,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                List<Bound> bounds,
         @Nullable Measured figures) {
     /// The run failed, because its environment is broken.
     public static final String FAILED = "failed";
@@ -68,6 +74,7 @@ public record RunSummary(
     public RunSummary {
         faults = List.copyOf(faults);
         violated = List.copyOf(violated);
+        bounds = List.copyOf(bounds);
     }
 
     /// What was measured in a run.
@@ -122,6 +129,7 @@ public record RunSummary(
                 judgement.verdict().label(),
                 Findings.headline(judgement),
                 judgement.violated().stream().map(Finding::check).toList(),
+                Bound.keepFirstOfEachKind(judgement.bounds().stream()),
                 measured(run, expected));
     }
 
@@ -137,6 +145,7 @@ public record RunSummary(
                 bug,
                 FAILED,
                 Descriptions.cut(Printable.line(why), MAX_SENTENCE),
+                List.of(),
                 List.of(),
                 null);
     }
@@ -163,7 +172,19 @@ public record RunSummary(
             facts = directory.facts();
         } catch (RecordException e) {
             return new RunSummary(
-                    "", "", "", "", 0, List.of(), 0, null, FAILED, message(e), List.of(), null);
+                    "",
+                    "",
+                    "",
+                    "",
+                    0,
+                    List.of(),
+                    0,
+                    null,
+                    FAILED,
+                    message(e),
+                    List.of(),
+                    List.of(),
+                    null);
         }
         try {
             if (Files.exists(directory.verdict())) {
@@ -188,7 +209,7 @@ public record RunSummary(
     }
 
     private static RunSummary without(RunFacts facts, String verdict, String sentence) {
-        return of(facts, verdict, sentence, List.of(), null);
+        return of(facts, verdict, sentence, List.of(), List.of(), null);
     }
 
     private static String message(Exception e) {
@@ -200,6 +221,7 @@ public record RunSummary(
             String verdict,
             String sentence,
             List<String> violated,
+            List<Bound> bounds,
             @Nullable Measured figures) {
         return new RunSummary(
                 facts.startedAt(),
@@ -213,6 +235,7 @@ public record RunSummary(
                 verdict,
                 Descriptions.cut(Printable.line(sentence), MAX_SENTENCE),
                 violated,
+                bounds,
                 figures);
     }
 

@@ -1,17 +1,16 @@
 package dev.ordeal.results.report.findings;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.KeyResult;
-import dev.ordeal.checker.PlanCounts;
 import dev.ordeal.checker.Titles;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.report.Descriptions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -57,25 +56,20 @@ public final class Findings {
                 && !judgement.violated().isEmpty();
     }
 
-    /// Lists the warnings of the checks, and warns if the run has tried less than half of its planned operations or faults.
-    public static List<String> listWarnings(Judgement judgement) {
-        List<String> warnings = new ArrayList<>();
-        judgement.findings().forEach(finding -> warnings.addAll(finding.details().warnings()));
-        PlanCounts counts = judgement.planCounts();
-        if (2 * counts.missedOperations() > counts.plannedOperations()) {
-            warnings.add(
-                    String.format(
-                            Locale.ROOT,
-                            "only %,d of %,d planned operations were tried, because every client was busy: use more clients or a lower rate",
-                            counts.triedOperations(),
-                            counts.plannedOperations()));
+    /// Lists what a reader must know who sees only the verdict: the bounds of a valid run, except those that its headline names, and
+    /// the warnings of an old record. A violation needs none of them.
+    public static List<String> listLimits(Judgement judgement) {
+        if (!judgement.violated().isEmpty()) {
+            return List.of();
         }
-        if (2 * counts.triedStrikes() < counts.plannedStrikes() && !judgement.wasCutShort()) {
-            warnings.add(
-                    "only %s of %s planned faults were tried: run longer"
-                            .formatted(counts.triedStrikes(), counts.plannedStrikes()));
-        }
-        return warnings;
+        return Stream.concat(
+                        judgement.findings().stream()
+                                .flatMap(finding -> finding.details().warnings().stream())
+                                .map("Warning: "::concat),
+                        judgement.bounds().stream()
+                                .filter(bound -> bound.kind() != Bound.Kind.UNTESTED_MISTAKE)
+                                .map(Bound::toLine))
+                .toList();
     }
 
     /// The evidence, or the progress of an undecided check.

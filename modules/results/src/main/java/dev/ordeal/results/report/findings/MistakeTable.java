@@ -1,8 +1,6 @@
 package dev.ordeal.results.report.findings;
 
-import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.mapping;
 
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Finding;
@@ -12,9 +10,7 @@ import dev.ordeal.checker.reach.TestedMistake;
 import dev.ordeal.results.report.Descriptions;
 import dev.ordeal.results.report.TextTable;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /// What a run has tested: each mistake that its checks exist to catch, with the number of its opportunities, or with the reason why
@@ -87,17 +83,8 @@ public record MistakeTable(List<Row> rows) {
 
     /// The end of a valid verdict that names the mistakes which the requested faults should have tested; empty if there are none.
     static String describeLeftOut(Judgement judgement) {
-        return judgement.mistakes().stream()
-                .filter(TestedMistake::isLeftOut)
-                .collect(
-                        groupingBy(
-                                tested -> Objects.requireNonNull(tested.unmet()).whyNot(),
-                                LinkedHashMap::new,
-                                mapping(tested -> tested.mistake().words(), joining(", or "))))
-                .entrySet()
-                .stream()
-                .map(group ->
-                        "; not tested whether %s (%s)".formatted(group.getValue(), group.getKey()))
+        return TestedMistake.listLeftOut(judgement.mistakes()).stream()
+                .map("; "::concat)
                 .collect(joining());
     }
 }

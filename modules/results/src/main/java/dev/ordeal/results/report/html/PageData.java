@@ -160,7 +160,8 @@ final class PageData {
     }
 
     private List<String> notes() {
-        List<String> notes = new ArrayList<>(run.notes());
+        List<String> notes = new ArrayList<>(Findings.listLimits(run.judgement()));
+        notes.addAll(run.notes());
         run.facts().map(RunFacts::reservations).ifPresent(notes::addAll);
         String planted =
                 "The bug \"%s\" was planted in the nodes of this run: a violation is expected.";

@@ -12,7 +12,7 @@ import dev.ordeal.results.report.Descriptions;
 import dev.ordeal.results.report.Lists;
 import dev.ordeal.results.report.ReportSection;
 import dev.ordeal.results.report.ReportedRun;
-import dev.ordeal.results.report.advice.ErrorWarnings;
+import dev.ordeal.results.report.advice.UncheckedErrors;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.findings.MistakeTable;
 import dev.ordeal.results.report.nodes.LogComparison;
@@ -149,13 +149,13 @@ final class ReportSections {
         return shown.isEmpty() ? Optional.empty() : Optional.of(shown);
     }
 
-    private record Statuses(List<List<String>> table, List<String> warnings) {}
+    private record Statuses(List<List<String>> table, List<String> errors) {}
 
     private static Optional<?> statuses(ReportedRun run) {
         return Optional.of(
                         new Statuses(
                                 StatusCounts.of(run.history()).table(),
-                                ErrorWarnings.in(run.judgement())))
+                                UncheckedErrors.in(run.judgement())))
                 .filter(statuses -> !statuses.table.isEmpty());
     }
 

@@ -5,7 +5,6 @@ import static dev.ordeal.results.report.Descriptions.count;
 import static dev.ordeal.results.report.Descriptions.cut;
 import static dev.ordeal.results.report.Descriptions.span;
 
-import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
@@ -24,6 +23,7 @@ import dev.ordeal.results.report.Descriptions;
 import dev.ordeal.results.report.Lists;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.TextTable;
+import dev.ordeal.results.report.advice.UncheckedErrors;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.findings.LongestOrder;
 import dev.ordeal.results.report.findings.MistakeTable;
@@ -50,7 +50,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The report for a terminal: the verdict, the evidence and its story, the checks, the faults and their effects, counts and latencies. It is
@@ -109,7 +108,10 @@ public final class TextReport {
                 .flatMap(any -> RowTable.of(run))
                 .ifPresent(table -> table.lines().forEach(report::line));
         run.facts().ifPresent(facts -> facts.reservations().forEach(report::note));
-        warnings(judgement).forEach(report::line);
+        Findings.listLimits(judgement).forEach(report::line);
+        if (verdict instanceof Verdict.Undecided) {
+            UncheckedErrors.in(judgement).forEach(report::note);
+        }
         run.notes().forEach(report::note);
         SerialColumns.allOf(judgement)
                 .forEach(columns -> report.part(SerialColumns.HEADING, columns.lines(MAX_FACTS)));
@@ -143,7 +145,7 @@ public final class TextReport {
         TextReport report = new TextReport(history);
         String reason = it.reason().isEmpty() ? "" : " (decided by " + it.reason() + ")";
         report.line(it.verdict().toUpperCase(Locale.ROOT) + ": " + it.sentence() + reason);
-        judgement.bounds().forEach(bound -> report.line(bound.toLine()));
+        Findings.listLimits(judgement).forEach(report::line);
         history.notes().forEach(report::note);
         report.evidence(judgement);
         return report.print();
@@ -174,17 +176,6 @@ public final class TextReport {
         report.table("  ", operations.stream().map(history::operation).map(report::row).toList());
         report.table("  ", report.rows(facts));
         return report.print().lines().toList();
-    }
-
-    /// What a reader must know who sees only the verdict: that the run tested little. A violation needs no such warning.
-    public static List<String> warnings(Judgement judgement) {
-        if (!judgement.violated().isEmpty()) {
-            return List.of();
-        }
-        return Stream.concat(
-                        Findings.listWarnings(judgement).stream().map("Warning: "::concat),
-                        judgement.bounds().stream().map(Bound::toLine))
-                .toList();
     }
 
     private void line(String line) {

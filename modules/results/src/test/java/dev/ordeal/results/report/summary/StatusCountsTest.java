@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.applicationchecks.declared.DeclaredCheck;
 import dev.ordeal.applicationchecks.declared.NoErrors;
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
@@ -15,7 +16,7 @@ import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
-import dev.ordeal.results.report.advice.ErrorWarnings;
+import dev.ordeal.results.report.advice.UncheckedErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +27,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The statuses, the warnings and the check `no_errors` of a run whose one fault lasts from second 10 to 12.
+/// The statuses, the unchecked errors and the check `no_errors` of a run whose one fault lasts from second 10 to 12.
 final class StatusCountsTest {
     private static final long SECOND = 1_000_000_000L;
     private static final FaultRef KILL = new FaultRef(0, "kill", "kill one", "", "");
@@ -77,8 +78,8 @@ final class StatusCountsTest {
         end(second, steps);
     }
 
-    private Map<String, String> warnings(History history) {
-        return new ErrorWarnings(history, new RecordedLogs(new RunDirectory(directory), 0), true)
+    private Map<String, Bound> errors(History history) {
+        return new UncheckedErrors(history, new RecordedLogs(new RunDirectory(directory), 0), true)
                 .byStatus();
     }
 
@@ -111,23 +112,25 @@ final class StatusCountsTest {
                         "  buy  without any fault  1 × 200, 1 × 409",
                         "       during faults      1 × no response at step 2",
                         "       after faults       1 × 500");
-        assertThat(warnings(history)).isEmpty();
+        assertThat(errors(history)).isEmpty();
         assertThat(verdict(history, "4xx", "5xx", "no-response")).isEqualTo("valid");
     }
 
     @Test
-    void anErrorBeforeTheFirstFaultIsAWarningAndMayBeAViolation() {
+    void anErrorBeforeTheFirstFaultIsABoundAndMayBeAViolation() {
         enterLoad();
         buy(2, 200);
         buy(3, 200, 500);
         fault();
         History history = log.history();
 
-        assertThat(warnings(history))
+        assertThat(errors(history))
                 .containsExactly(
                         Map.entry(
                                 "HTTP 500",
-                                "1 of 2 operations without any fault got HTTP 500 (buy): \"HTTP 500\". To make this a violation, add  no errors: {no_errors: 500}  under checks"));
+                                new Bound(
+                                        Bound.Kind.UNCHECKED_ERRORS,
+                                        "1 of 2 operations without any fault got HTTP 500 (buy): \"HTTP 500\". To make this a violation, add  no errors: {no_errors: 500}  under checks")));
         assertThat(verdict(history, "5xx")).isEqualTo("violated");
         assertThat(verdict(history, "503", "no-response")).isEqualTo("valid");
     }
@@ -149,25 +152,25 @@ final class StatusCountsTest {
         log.fail(2 * SECOND, process, "buy", "k1", "HTTP 421");
         buy(3, 422);
 
-        Map<String, String> warnings =
-                new ErrorWarnings(
+        Map<String, Bound> errors =
+                new UncheckedErrors(
                                 log.history(),
                                 new RecordedLogs(new RunDirectory(directory), 0),
                                 false)
                         .byStatus();
 
-        assertThat(warnings.get("HTTP 421")).doesNotContain("under fail");
-        assertThat(warnings.get("HTTP 422")).contains("under fail");
+        assertThat(errors.get("HTTP 421").sentence()).doesNotContain("under fail");
+        assertThat(errors.get("HTTP 422").sentence()).contains("under fail");
     }
 
     @Test
-    void aLostSessionIsAWarningAtAnyTime() {
+    void aLostSessionIsABoundAtAnyTime() {
         enterLoad();
         fault();
         buy(13, 403);
         History history = log.history();
 
-        assertThat(warnings(history).get("HTTP 403"))
+        assertThat(errors(history).get("HTTP 403").sentence())
                 .contains("none of them without any fault", "expired: [403]");
         assertThat(verdict(history, "403")).isEqualTo("undecided");
     }

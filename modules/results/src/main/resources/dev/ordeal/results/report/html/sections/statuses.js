@@ -1,3 +1,3 @@
-(body, { table: [head, ...rows], warnings }, { el, table }) => {
-  body.append(...warnings.map((warning) => el("p", { class: "notice" }, warning)), table(null, head, rows));
+(body, { table: [head, ...rows], errors }, { el, table }) => {
+  body.append(...errors.map((error) => el("p", { class: "notice" }, error)), table(null, head, rows));
 }

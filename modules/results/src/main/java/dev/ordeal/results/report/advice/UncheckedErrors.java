@@ -1,13 +1,14 @@
 package dev.ordeal.results.report.advice;
 
 import dev.ordeal.applicationchecks.declared.NoErrors;
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.events.HttpOutcomes;
 import dev.ordeal.checker.events.HttpOutcomes.HttpOutcome;
 import dev.ordeal.checker.events.HttpOutcomes.Period;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
-import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.history.Responses;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RunDirectory;
@@ -15,7 +16,6 @@ import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.report.CommonError;
 import dev.ordeal.results.report.Descriptions;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +25,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Warns of HTTP errors that no fault explains. They make operations unknown, so every check passes more easily, and they are often bugs.
-public final class ErrorWarnings {
+/// Finds HTTP errors that no fault explains and no check forbids. They make operations unknown, so every check passes more easily, and they are often bugs.
+public final class UncheckedErrors {
+    /// The figure of the assumptions that has the sentences if the run is not valid.
+    private static final String FIGURE = "errors";
+
     private static final int MAX_LENGTH = 120;
     private static final int MAX_LOG_LINES = 200;
 
@@ -39,60 +42,59 @@ public final class ErrorWarnings {
     private final List<HttpOutcome> all;
 
     /// @param takesChecks whether the workload is one that checks without code apply to
-    public ErrorWarnings(History history, RecordedLogs logs, boolean takesChecks) {
+    public UncheckedErrors(History history, RecordedLogs logs, boolean takesChecks) {
         this.history = history;
         this.logs = logs;
         this.takesChecks = takesChecks;
         this.all = HttpOutcomes.in(history);
     }
 
-    /// The warnings of a recorded run.
-    public static ErrorWarnings of(RunDirectory directory, History history) {
+    /// The errors of a recorded run.
+    public static UncheckedErrors of(RunDirectory directory, History history) {
         RunFacts facts = directory.facts();
-        return new ErrorWarnings(
+        return new UncheckedErrors(
                 history,
                 new RecordedLogs(directory, facts.originNanos()),
                 facts.workload().equals("operations"));
     }
 
-    /// The warning for each status, such as `HTTP 500`, and [for each read][CursorWarnings] that never found its cursor.
-    public Map<String, String> byStatus() {
-        Map<String, String> warnings = new TreeMap<>(CursorWarnings.of(history));
+    /// The bound for each status, such as `HTTP 500`, and [for each read][MissingCursors] that never found its cursor.
+    public Map<String, Bound> byStatus() {
+        Map<String, Bound> bounds = new TreeMap<>(MissingCursors.of(history));
         all.stream()
                 .filter(each ->
                         each.isError()
                                 && (each.period() == Period.WITHOUT_FAULT || isAboutSession(each)))
                 .collect(Collectors.groupingBy(HttpOutcome::statusText))
                 .forEach((status, errors) ->
-                        warnings.put(
-                                status, Secrets.KNOWN.masked(Printable.line(sentence(errors)))));
-        return warnings;
+                        bounds.put(
+                                status,
+                                new Bound(
+                                        Bound.Kind.UNCHECKED_ERRORS,
+                                        Secrets.KNOWN.masked(sentence(errors)))));
+        return bounds;
     }
 
-    /// The same judgement, with the warnings in the finding on whether the run tested anything.
+    /// Adds the errors to the finding on whether the run has tested enough. They are bounds of a valid run. In another run they may
+    /// explain the verdict, so they are kept as a figure.
     public Judgement addTo(Judgement judgement) {
-        Collection<String> warnings = byStatus().values();
-        return new Judgement(
-                judgement.findings().stream()
-                        .map(finding ->
-                                finding.isAboutAPromise() || warnings.isEmpty()
-                                        ? finding
-                                        : finding.withWarnings(
-                                                Stream.concat(
-                                                                finding
-                                                                        .details()
-                                                                        .warnings()
-                                                                        .stream(),
-                                                                warnings.stream())
-                                                        .toList()))
-                        .toList());
+        List<Bound> bounds = List.copyOf(byStatus().values());
+        if (bounds.isEmpty() || judgement.verdict() instanceof Verdict.Valid) {
+            return judgement.mapAssumptions(finding -> finding.withBounds(bounds));
+        }
+        List<String> sentences = bounds.stream().map(Bound::sentence).toList();
+        return judgement.mapAssumptions(finding -> finding.withFigure(FIGURE, sentences));
     }
 
-    /// Those that [#addTo] has added.
+    /// The sentences that [#addTo] has added to a judgement that is not valid.
     public static List<String> in(Judgement judgement) {
         return judgement.findings().stream()
                 .filter(finding -> !finding.isAboutAPromise())
-                .flatMap(finding -> finding.details().warnings().stream())
+                .flatMap(finding ->
+                        finding.details().figures().get(FIGURE) instanceof List<?> sentences
+                                ? sentences.stream()
+                                : Stream.empty())
+                .map(String::valueOf)
                 .toList();
     }
 
