@@ -23,7 +23,7 @@ public enum UndecidedReason {
     /// The check is another user's program, or belongs to a plugin that is not loaded.
     NOT_RUN,
 
-    /// The history has a load but no goal, so nothing tells whether the run has tested enough.
+    /// The history lacks the event `goal`, which states what the run had to test, so nothing tells whether it has tested enough.
     NO_GOAL,
 
     /// The clients got no answers for most of the load. A series of runs is valid if most of its runs did get them.

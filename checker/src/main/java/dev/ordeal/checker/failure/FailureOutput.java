@@ -17,7 +17,7 @@ public final class FailureOutput {
     /// SIGILL, SIGBUS, SIGFPE and SIGSEGV. Not every host names the signal.
     private static final Pattern MEMORY_SIGNAL = Pattern.compile("exit code (132|135|136|139)\\b");
 
-    /// Go, the JVM, Redis, shells and sanitizers catch such a signal, and end with another code.
+    /// Matches the report of an invalid memory access. Go, the JVM, Redis, shells and sanitizers catch SIGSEGV, so the exit code hides it.
     private static final Pattern MEMORY_ERROR =
             Pattern.compile(
                     "(\\[signal |^|^# +)SIG(SEGV|BUS|ILL|FPE)(: | \\()|Segmentation fault|ERROR: \\w+Sanitizer"

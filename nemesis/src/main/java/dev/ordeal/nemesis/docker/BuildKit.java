@@ -28,7 +28,7 @@ public final class BuildKit {
             Pattern.compile(
                     "(?i)buildx component is missing|buildkit (is )?not supported|requires buildkit");
 
-    /// An attestation has the time of its build, so it would give an unchanged image a new id.
+    /// The environment of `docker build`. It turns attestations off, because their time would give an unchanged image a new id.
     private static final Map<String, String> VARIABLES =
             Map.of(
                     "DOCKER_BUILDKIT", "1",

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Sends requests that belong to no session, and keeps their connections for the next ones.
+/// Sends HTTP requests that need no cookies or log-in, over a pool of connections.
 public final class HttpConnections {
     private static final ProcessLocal<HttpConnections> SHARED =
             new ProcessLocal<>(HttpConnections::new);

@@ -23,7 +23,7 @@ final class ClosedNetworks {
     private final List<IPAddress> taken;
     private final RandomGenerator random;
 
-    /// @param used the subnets of the engine's networks
+    /// @param used the subnets of the networks that the Docker engine already has
     /// @param random draws subnets, so that runs which start at the same time get different ones
     ClosedNetworks(ProjectModel project, List<String> used, RandomGenerator random) {
         this.project = project;

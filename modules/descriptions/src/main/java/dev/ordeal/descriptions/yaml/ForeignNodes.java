@@ -51,7 +51,7 @@ abstract class ForeignNodes {
 
     void begin(Consumer<String> notes) throws IOException {}
 
-    /// See [dev.ordeal.nemesis.system.RunPreferences#startAdvice].
+    /// Returns what the user could change if these nodes fail to start; see [dev.ordeal.nemesis.system.RunPreferences#startAdvice].
     Optional<String> startAdvice() {
         return Optional.empty();
     }

@@ -45,7 +45,7 @@ public final class Passes {
 
     /// The experiments of one try.
     ///
-    /// @param stalls for those that are repeated because of a lease
+    /// @param stalls for each experiment that is repeated to outlast a lease of the application: how long its request stays stalled
     public record Turn(
             List<Experiment> experiments,
             boolean isOfFirstPass,
@@ -59,7 +59,7 @@ public final class Passes {
         /// In how many tries that have not ended.
         int planned;
 
-        /// Whether it has missed its event although no episode came before it.
+        /// Whether the event that triggers this experiment's fault did not occur, although the experiment was the first of its try.
         boolean hasMissedAtStart;
 
         Slot(String id, Rank rank) {

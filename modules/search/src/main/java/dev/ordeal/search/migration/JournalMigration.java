@@ -94,7 +94,8 @@ public record JournalMigration(RunSpec spec, List<String> ownChecks, Path result
         }
     }
 
-    /// Marks a try that today's planner would not draw at its index. The surveys are made again, so what it has surveyed is dropped.
+    /// Marks a stored try whose plan today's planner would not generate again. Drops what the try learned about the system, because the
+    /// resumed search measures that again.
     private void forgetPlan(ObjectNode line, ObjectNode observation, ObjectNode measured) {
         line.put("isPlanUnknown", true);
         measured.remove(List.of("profile", "calibration"));

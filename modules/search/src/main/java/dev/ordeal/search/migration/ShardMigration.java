@@ -10,7 +10,7 @@ import java.util.List;
 public final class ShardMigration {
     private ShardMigration() {}
 
-    /// Converts a result in place.
+    /// Converts the JSON that one shard of a search has stored to today's format, in place.
     public static void migrate(ObjectNode search) {
         Trees.setDefault(search, "known", List.of());
         Trees.setDefault(search, "syscalls", SyscallCounter.Counts.NONE);

@@ -81,7 +81,7 @@ public record JsonApi(Address server, String paths, String olderPaths) {
         return new String(Base64.getDecoder().decode(base64.asText("")), StandardCharsets.UTF_8);
     }
 
-    /// A server that does not know the path has done nothing, and may know the older one.
+    /// Sends a request. After a 404, which has had no effect, it sends it again under the prefix `olderPaths`, if there is one.
     private HttpConnection.Response ask(
             String method, String path, Map<String, String> headers, byte[] body, Duration timeout)
             throws IOException {

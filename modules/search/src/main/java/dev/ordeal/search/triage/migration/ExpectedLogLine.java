@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 public final class ExpectedLogLine {
     private static final String LOGGED = "a node reported a failure: ";
 
-    /// What stands for a control character, a number, a date, a tab, a cut or a secret in the symptom of a bug.
+    /// Matches the placeholders in a bug's symptom: for a control character, a number, a date, a tab, truncated text or a secret.
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\\\u\\w*|N|…| {2,}|" + Pattern.quote(Secrets.MASK));
 
     private ExpectedLogLine() {}
 
-    /// Makes the line that a symptom quotes a failure in runs of the plan. Any other symptom leaves the plan as it is.
+    /// Returns a plan in which the log line that this symptom quotes counts as a failure. Any other symptom leaves the plan as it is.
     public static Scenario addTo(Scenario plan, String symptom) {
         if (!symptom.startsWith(LOGGED)
                 || !LogRules.anyOf(LogRules.USUAL.failures()).matcher(symptom).find()
