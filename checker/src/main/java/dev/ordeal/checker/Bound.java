@@ -99,7 +99,7 @@ public record Bound(Kind kind, String sentence) implements Serializable {
         return List.copyOf(firstByKind.values());
     }
 
-    /// The same bound as that of one among many runs, such as `seed 3`.
+    /// Returns this bound with the name of its run, such as `seed 3`, for the summary of several runs.
     public Bound in(String run) {
         return new Bound(kind, run + ": " + sentence);
     }

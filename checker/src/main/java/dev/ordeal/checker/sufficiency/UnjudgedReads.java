@@ -32,7 +32,7 @@ final class UnjudgedReads {
                                 .formatted(Plural.plain(reads.size(), "read"), first.statusText()));
     }
 
-    /// Other statuses say that the request was not served.
+    /// Whether a status says something about the data that was read. All others say that the request was not served.
     private static boolean isAboutData(int status) {
         return status / 100 == 2 || status == 404 || status == 410;
     }

@@ -120,9 +120,9 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
                 + Printable.line(expectation);
     }
 
-    /// Lists each kind of bound with the first run that has it.
+    /// Lists each kind of [Bound] on the verdict once, with the first run that has it.
     ///
-    /// @param tested the runs that count
+    /// @param tested those of the runs that have tested something
     private static List<Bound> listBounds(List<Run> runs, List<Run> tested) {
         List<Bound> bounds =
                 new ArrayList<>(
