@@ -159,8 +159,14 @@ final class StatusCountsTest {
                                 false)
                         .byStatus();
 
-        assertThat(errors.get("HTTP 421").sentence()).doesNotContain("under fail");
-        assertThat(errors.get("HTTP 422").sentence()).contains("under fail");
+        assertThat(errors.get("HTTP 421"))
+                .extracting(Bound::sentence)
+                .asString()
+                .doesNotContain("under fail");
+        assertThat(errors.get("HTTP 422"))
+                .extracting(Bound::sentence)
+                .asString()
+                .contains("under fail");
     }
 
     @Test
@@ -170,7 +176,9 @@ final class StatusCountsTest {
         buy(13, 403);
         History history = log.history();
 
-        assertThat(errors(history).get("HTTP 403").sentence())
+        assertThat(errors(history).get("HTTP 403"))
+                .extracting(Bound::sentence)
+                .asString()
                 .contains("none of them without any fault", "expired: [403]");
         assertThat(verdict(history, "403")).isEqualTo("undecided");
     }
