@@ -57,9 +57,15 @@ record Overlooked(List<String> doubts, List<Bound> bounds) {
                             .count();
             String who = silent == reads ? "none" : String.valueOf(silent);
             String what = silent == reads ? "says" : silent == 1 ? "does not say" : "do not say";
-            doubts.add(
-                    "%s of %s reads %s what it saw: a return needs a \"value\", null for absent"
-                            .formatted(who, reads, what));
+            if (history.takesNilForUnknown() && silent < reads) {
+                ignored.add(
+                        "%s of %s reads returned nil, and were not compared"
+                                .formatted(silent, reads));
+            } else {
+                doubts.add(
+                        "%s of %s reads %s what it saw: a return needs a \"value\", null for absent"
+                                .formatted(who, reads, what));
+            }
         }
         if (answered > 0) {
             ignored.add(

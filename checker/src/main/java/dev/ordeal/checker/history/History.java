@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Methods with `Id` in their names return numbers in [#values] for the engines; [#operation] is for people.
 public final class History {
+    /// The note of a history whose reads of nil have no result, because the user has said that nil means unknown.
+    static final String NIL_IS_UNKNOWN = "a read of nil was taken as a read of any value";
+
     /// The return rank of an operation that may still take effect.
     public static final int NEVER = Integer.MAX_VALUE;
 
@@ -192,6 +195,11 @@ public final class History {
     /// Whether the recorded run came to its end.
     public boolean hasEnded() {
         return nemesis(NemesisEvent.PhaseEntered.class).anyMatch(it -> it.phase() == RunPhase.END);
+    }
+
+    /// Whether it has reads of nil, which the user has asked to take as reads of any value.
+    public boolean takesNilForUnknown() {
+        return notes().contains(NIL_IS_UNKNOWN);
     }
 
     /// Notes about how this history was read: a torn last line, options that were used.

@@ -515,8 +515,10 @@ final class HistoryLines {
             builder.untimed();
         }
         if (nils) {
-            String meaning = how.conventions().nilIsUnknown() ? "a read of any value" : "absent";
-            builder.note("a read of nil was taken as " + meaning);
+            builder.note(
+                    how.conventions().nilIsUnknown()
+                            ? History.NIL_IS_UNKNOWN
+                            : "a read of nil was taken as absent");
         }
         operations.notes().forEach(builder::note);
         lineNotes.forEach((note, line) -> builder.note(note + "; the first is in line " + line));

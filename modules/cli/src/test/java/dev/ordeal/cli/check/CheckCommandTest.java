@@ -398,7 +398,10 @@ final class CheckCommandTest {
                 """);
         assertThat(check("@nil.edn", "--model", "register")).isEqualTo(1);
         assertThat(check("@nil.edn", "--model", "register", "--nil", "unknown")).isZero();
-        assertThat(out.toString()).contains("Note: a read of nil was taken as a read of any value");
+        assertThat(out.toString())
+                .contains(
+                        "Note: a read of nil was taken as a read of any value",
+                        "1 of 2 reads returned nil, and were not compared");
         file(
                 "refused.edn",
                 """
