@@ -13,7 +13,6 @@ import java.io.Reader;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.file.Files;
@@ -50,7 +49,7 @@ public final class TextFiles {
         return bytes.hasBOM() ? Charset.forName(bytes.getBOMCharsetName()) : UTF_8;
     }
 
-    /// Opens a text that may be long. Its reader throws a [CharacterCodingException] at malformed bytes.
+    /// Opens a text that may be long. Its reader throws a `CharacterCodingException` at malformed bytes.
     public static BufferedReader open(InputStream bytes) throws IOException {
         BOMInputStream text = skipMark(bytes);
         return new BufferedReader(new InputStreamReader(text, charsetOf(text).newDecoder()));

@@ -3,7 +3,6 @@ package dev.ordeal.search.guided;
 import static dev.ordeal.checker.history.Outcome.OK;
 
 import dev.ordeal.checker.CheckRole;
-import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.failure.FailureOutput;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Printable;
@@ -15,7 +14,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// Finds the evidence for [Excuse#SIZE_REFUSED] in a try. A system that refuses every long value makes no progress, so that check may be
+/// Finds the evidence for `Excuse.SIZE_REFUSED` in a try. A system that refuses every long value makes no progress, so that check may be
 /// violated. Wrong data and a crash are findings at any size.
 final class SizeRefusal {
     /// Errors that are no refusal of a size. Silence may be a hang that the size has caused.

@@ -65,6 +65,10 @@ final class SurveysTest {
     }
 
     private static TryResult failBy(Outcome.@Nullable Cause cause) {
+        return failBy(cause, null);
+    }
+
+    private static TryResult failBy(Outcome.@Nullable Cause cause, @Nullable String refusal) {
         return new TryResult(
                 new Observation(
                         ExitCode.FAILED,
@@ -81,7 +85,7 @@ final class SurveysTest {
                 List.of(),
                 Map.of(),
                 Map.of(),
-                null,
+                refusal,
                 cause,
                 List.of(),
                 List.of(),
@@ -145,12 +149,13 @@ final class SurveysTest {
     }
 
     @Test
-    void aFailedTrialOfASizeIsNeitherAFindingNorADoubt() {
+    void aRefusedTrialOfASizeIsNeitherAFindingNorADoubt() {
         GuidedPlans search = new GuidedPlans(space(3));
         while (search.planner.sizes.findTrial(search.tries()).isEmpty()) {
             run(search, 1, plan -> observe(FEW_CALLS, 0));
         }
-        Observation excused = failBy(null).rulingOutItsDataSize().observation();
+        TryResult refused = failBy(null, "HTTP 413");
+        Observation excused = refused.rulingOutItsDataSize().observation();
         SearchCounts counts = new SearchCounts();
         counts.add(
                 new Journal.Line(
@@ -163,7 +168,7 @@ final class SurveysTest {
                         /* isPlanUnknown= */ false),
                 Path.of("plan.json"));
 
-        assertThat(search.learnWithoutTriage(failBy(null))).isEqualTo(ExitCode.UNDECIDED);
+        assertThat(search.learnWithoutTriage(refused)).isEqualTo(ExitCode.UNDECIDED);
         assertThat(
                         counts.summary(
                                         Reach.of(space(3), search),

@@ -25,10 +25,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/// A call ends at its time limit wherever the server stalls, and its exception says what has happened.
 @Timeout(60)
 @Tag("landing")
-/// A call ends at its time limit wherever the server stalls, and its exception says what has
-// happened.
 final class JsonApiTest {
     private static final Duration SHORT = Duration.ofMillis(200);
 
