@@ -39,23 +39,28 @@ public sealed interface LockExpiry {
     }
 
     /// The text that [#parse] reads, or `unstated`.
-    default String text() {
-        return switch (this) {
-            case Never never -> "never";
-            case Session session -> "session";
-            case Unstated unstated -> "unstated";
-            case Lease(Duration length) ->
-                    length.toMillisPart() == 0
-                            ? length.toSeconds() + "s"
-                            : length.toMillis() + "ms";
-        };
+    String text();
+
+    record Never() implements LockExpiry {
+        @Override
+        public String text() {
+            return "never";
+        }
     }
 
-    record Never() implements LockExpiry {}
+    record Session() implements LockExpiry {
+        @Override
+        public String text() {
+            return "session";
+        }
+    }
 
-    record Session() implements LockExpiry {}
-
-    record Unstated() implements LockExpiry {}
+    record Unstated() implements LockExpiry {
+        @Override
+        public String text() {
+            return "unstated";
+        }
+    }
 
     record Lease(Duration length) implements LockExpiry {
         private static final Duration LONGEST = Duration.ofDays(10);
@@ -67,6 +72,11 @@ public sealed interface LockExpiry {
             }
             // No test outlasts it, and its nanoseconds cannot overflow.
             length = length.compareTo(LONGEST) > 0 ? LONGEST : length;
+        }
+
+        @Override
+        public String text() {
+            return length.toMillisPart() == 0 ? length.toSeconds() + "s" : length.toMillis() + "ms";
         }
     }
 }
