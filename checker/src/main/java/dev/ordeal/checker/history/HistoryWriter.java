@@ -132,7 +132,7 @@ public final class HistoryWriter implements HistoryLog, AutoCloseable {
         String name = invokes ? it.command() : null;
         String error = invokes ? null : it.error();
         Object version = invokes ? null : known(history.version(it.index()));
-        Object isFinal = invokes && history.isMarkedFinal(it.index()) ? true : null;
+        Object isFinal = (invokes && history.isMarkedFinal(it.index())) ? true : null;
         responses = invokes ? Responses.NONE : history.responses(it.index());
         line(
                 nanos,

@@ -27,14 +27,16 @@ final class HistoryMigrationTest {
                 """
                 {"time":1,"process":0,"type":"invoke","f":"order"}
                 {"time":2,"process":0,"type":"info","f":"order",%s}
-                """;
-        return read(lines.formatted(fields)).errorKind(0);
+                """
+                        .formatted(fields);
+        return read(lines).errorKind(0);
     }
 
     private History readEvent(String f, String value) throws IOException {
         String line =
-                "{\"time\":1,\"process\":\"nemesis\",\"type\":\"info\",\"f\":\"%s\",\"value\":%s}\n";
-        return read(line.formatted(f, value));
+                "{\"time\":1,\"process\":\"nemesis\",\"type\":\"info\",\"f\":\"%s\",\"value\":%s}\n"
+                        .formatted(f, value);
+        return read(line);
     }
 
     @ParameterizedTest

@@ -34,13 +34,15 @@ final class ReleasedFormatsTest {
             "calibration":null,"startCost":null}},"known":""},"discoveries":[],"unlearnedIndex":null}
             """;
 
-    /// It is completed by the bounds, which the first releases did not have.
-    private static final String SHARD_1 =
-            """
-            {"command":"explore","shard":{"number":1,"of":1},"work":{},"results":{"results":{"VALID":6},"virtualNanos":9,"curve":[1],
-            "reach":{"nodeCounts":[3],"electionNanos":0,"events":{},"faults":{"kill":true},"expected":{},"milestones":{}},
-            "doubts":[],"discoveries":[]%s}}
-            """;
+    /// Returns a shard of format 1, completed by the bounds, which the first releases did not have.
+    private static String formatFirstShard(String bounds) {
+        return """
+        {"command":"explore","shard":{"number":1,"of":1},"work":{},"results":{"results":{"VALID":6},"virtualNanos":9,"curve":[1],
+        "reach":{"nodeCounts":[3],"electionNanos":0,"events":{},"faults":{"kill":true},"expected":{},"milestones":{}},
+        "doubts":[],"discoveries":[]%s}}
+        """
+                .formatted(bounds);
+    }
 
     @TempDir private Path directory;
 
@@ -175,7 +177,7 @@ final class ReleasedFormatsTest {
     void aShardOfVersion1IsMerged(String bounds) throws IOException {
         Path file =
                 Files.writeString(
-                        directory.resolve("search-1-of-1.json"), SHARD_1.formatted(bounds));
+                        directory.resolve("search-1-of-1.json"), formatFirstShard(bounds));
 
         assertThat(merge(List.of(file, file)).sentence())
                 .isEqualTo("no violation in 12 tries, of which 12 are valid");

@@ -289,6 +289,8 @@ public final class NodeWatch implements AutoCloseable {
             excuse(excuse, "");
         }
 
+        /// Excuses an end of this node while a fault is in force.
+        ///
         /// @param fault tells apart faults that have the same excuse
         public void excuse(Excuse excuse, String fault) {
             excuses.offer(excuse, fault);

@@ -62,7 +62,7 @@ final class MissingCommitsTest {
             boolean hasLost = false;
             for (int element = 0; element < 5; element++) {
                 Outcome outcome = drawOutcome(random);
-                long invoked = element + random.nextInt(5);
+                long invoked = (long) element + random.nextInt(5);
                 List<MicroOp> steps = List.of(new MicroOp.Append(KEY, element));
                 history.add(new Txn("p" + element, steps, outcome, invoked, invoked + 3));
                 if (outcome != Outcome.FAILED && random.nextInt(5) > 0) {

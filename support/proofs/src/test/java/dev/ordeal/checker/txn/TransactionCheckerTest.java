@@ -216,7 +216,9 @@ final class TransactionCheckerTest {
         for (int i = 0, writers = 2 + random.nextInt(2); i < writers; i++) {
             List<MicroOp> steps = List.of(new MicroOp.Append(0, i), new MicroOp.Append(1, i));
             Outcome outcome =
-                    random.nextInt(5) > 0 ? Outcome.OK : Outcome.values()[random.nextInt(3)];
+                    random.nextInt(5) > 0
+                            ? Outcome.OK
+                            : List.of(Outcome.values()).get(random.nextInt(3));
             history.add(new Txn("p" + i, steps, outcome, 0, 1));
             elements.add(i);
         }

@@ -240,6 +240,8 @@ public final class Clients implements AutoCloseable {
         begin(slot, planned, List.of(), then);
     }
 
+    /// Sends an operation through this client.
+    ///
     /// @param again the repetitions of the operation; while its outcome is unknown, the client waits for them
     /// @param then called with the completion, on the scheduler's thread
     public void begin(
@@ -252,6 +254,8 @@ public final class Clients implements AutoCloseable {
         beginPatiently(slot, planned, Duration.ZERO, then);
     }
 
+    /// Sends an operation with a longer timeout than usual.
+    ///
     /// @param extra how much longer than usual the client waits for the answer
     public void beginPatiently(
             ClientSlot slot, Operation planned, Duration extra, Consumer<CallResult> then) {

@@ -135,6 +135,8 @@ public final class RecoveryWait {
                 : completedFuture(null);
     }
 
+    /// Waits until the cluster answers again after a fault.
+    ///
     /// @param gapNanos the planned time until the next fault
     public CompletableFuture<Void> await(LoadTime load, long gapNanos) {
         long before = answers.getAsLong();

@@ -26,6 +26,8 @@ public record CpuWait(long runningNanos, long waitingNanos) {
         }
     }
 
+    /// Returns the overload of the machine since an earlier measurement; empty if there was none.
+    ///
     /// @param rate the planned operations per second
     public Optional<Overload> overloadSince(CpuWait earlier, long loadNanos, double rate) {
         long waited = waitingNanos - earlier.waitingNanos;

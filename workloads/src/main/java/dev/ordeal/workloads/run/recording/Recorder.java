@@ -106,6 +106,8 @@ public final class Recorder {
         return originNanos;
     }
 
+    /// Passes later events to this watch for violations.
+    ///
     /// @param other null: none from now on
     public void watchedBy(@Nullable ViolationWatch other) {
         watch = other;
@@ -203,6 +205,8 @@ public final class Recorder {
                 event instanceof NemesisEvent.PhaseEntered ? Part.WORKLOAD : Part.OTHER);
     }
 
+    /// Records an event of the nemesis at the current time.
+    ///
     /// @param event makes it from its time
     public void add(LongFunction<NemesisEvent> event) {
         nemesis(event.apply(now()));
@@ -236,11 +240,15 @@ public final class Recorder {
         return lastNanos;
     }
 
+    /// Records that a client has invoked an operation of the load.
+    ///
     /// @param id the session and number under which the nodes know the operation
     public void invoke(long process, Operation operation, String node, Optional<OperationId> id) {
         invoke(process, operation, node, id, /* isOfProbe= */ false);
     }
 
+    /// Records that a client has invoked an operation.
+    ///
     /// @param isOfProbe whether the outline must keep it
     public void invoke(
             long process,
@@ -268,6 +276,8 @@ public final class Recorder {
         }
     }
 
+    /// Records the result of an operation.
+    ///
     /// @param answeredNanos the scheduler's time at which the client had the result, or [#NOW]. The event is never earlier than the one
     /// before it.
     public void complete(long process, Operation operation, CallResult result, long answeredNanos) {
@@ -321,6 +331,8 @@ public final class Recorder {
         nemesis(new NemesisEvent.MessagePlanned(now(), what, delivery.toString(), ends));
     }
 
+    /// Records that a strike has begun.
+    ///
     /// @param currentLeader if the strike has just asked for it; otherwise the last one that was seen counts
     public void recordStrikeBegan(Strike strike, Course course, @Nullable NodeId currentLeader) {
         wasDisturbed = true;
@@ -372,6 +384,8 @@ public final class Recorder {
         nemesis(new NemesisEvent.FaultProbed(now(), fault(strike), effective, probe.evidence()));
     }
 
+    /// Records that the fault of a strike has been lifted.
+    ///
     /// @param back the affected nodes that work again
     public void recordLifted(Strike strike, Collection<NodeId> back) {
         nemesis(new NemesisEvent.FaultLifted(now(), fault(strike), names(back)));

@@ -49,6 +49,8 @@ public final class FinalRounds {
         patience = Patience.of(plan);
     }
 
+    /// Reads and checks, in rounds, until no check waits for late work.
+    ///
     /// @param waited the pause since healing
     /// @param last carries out the operations of the end
     public CompletableFuture<Void> run(Duration waited, Supplier<CompletableFuture<Void>> last) {

@@ -17,6 +17,8 @@ public final class ReadSchedule {
     /// Reads, perhaps after a wait.
     public record Step(Optional<Wait> before, List<DeclaredCheck> checks) {}
 
+    /// A pause before the next round of reads.
+    ///
     /// @param note for the history
     public record Wait(Duration length, String note) {}
 

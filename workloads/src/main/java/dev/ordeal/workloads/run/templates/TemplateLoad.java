@@ -41,6 +41,8 @@ public final class TemplateLoad {
         timeline = new Timeline(templates.commands(), spec.seed(), parallel);
     }
 
+    /// Starts the `first` command if it is due, and returns whether it is done.
+    ///
     /// @throws RunException if the `first` command came to no result, because the others rely on it
     public boolean advanceFirst() {
         if (clients.unknown > 0) {

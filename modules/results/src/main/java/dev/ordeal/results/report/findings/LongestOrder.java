@@ -28,6 +28,8 @@ public record LongestOrder(String sentence, List<Step> steps, List<String> reaso
     private static final int MAX_OPERATIONS = 200;
     private static final int MAX_REASONS = 50;
 
+    /// One operation of the order, in words.
+    ///
     /// @param operation its index in the history
     public record Step(int operation, String words) {}
 

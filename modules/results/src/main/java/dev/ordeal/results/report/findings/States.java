@@ -21,6 +21,8 @@ import java.util.Set;
 public final class States {
     private static final int MAX_ELEMENTS = 100;
 
+    /// The state of a key after one operation.
+    ///
     /// @param place the position of the operation in the order of its key, from 1
     public record After(int place, String state) {}
 

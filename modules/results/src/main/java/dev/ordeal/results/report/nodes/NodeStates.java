@@ -22,6 +22,8 @@ public record NodeStates(ReportedRun run) {
             Pattern.compile(
                     "(?i)\\b((entering|became|becomes?|becoming) (a )?follower|step(s|ped|ping) down|lost leadership)\\b");
 
+    /// What is known about a node at one time.
+    ///
     /// @param role with the term and the leader, in words; empty if nothing is known
     /// @param leader the node that it takes for the leader, possibly itself; null if that is unknown
     /// @param applied its last entry since it started

@@ -36,6 +36,8 @@ public record Lanes(
         return next.getOrDefault(operation, end);
     }
 
+    /// Assigns the processes of a history to lanes.
+    ///
     /// @param clients the number of clients, whose process numbers are equal modulo it; 0 if unknown: then processes share a lane
     /// if one began after the other had ended
     public static Lanes of(History history, int clients) {

@@ -17,11 +17,15 @@ import org.jspecify.annotations.Nullable;
 public record NodeTimelines(String node, List<Span> spans, List<Event> events) {
     public static final String DOWN = "not running";
 
+    /// A period in which a node had one role in one term.
+    ///
     /// @param role in Raft, or [#DOWN]
     public record Span(String role, long term, int incarnation, long fromNanos, long toNanos) {}
 
     public record Event(long atNanos, String node, int incarnation, String text) {}
 
+    /// Reads the roles and events of a node from its records.
+    ///
     /// @param originNanos the nodes' clock at time 0 of the history
     public static NodeTimelines of(NodeStreams stream, long originNanos, Timeline timeline) {
         List<Span> spans = new ArrayList<>();

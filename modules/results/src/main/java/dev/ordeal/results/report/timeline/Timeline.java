@@ -126,6 +126,8 @@ public record Timeline(
 
     public record Phase(String name, long fromNanos, long toNanos) {}
 
+    /// The leader as the runner saw it at one time.
+    ///
     /// @param leader null if none was seen
     public record Leader(@Nullable String leader, long term, long atNanos) {
         private static Leader of(NemesisEvent.LeaderSeen event) {
