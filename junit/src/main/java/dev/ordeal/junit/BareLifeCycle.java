@@ -70,7 +70,7 @@ record BareLifeCycle(Ordeal ordeal, Request.Test test) {
         try {
             callAll(instances, BeforeEach.class);
             call(tested, innermost);
-            ordeal.chaos.forEach(Chaos::close);
+            ordeal.closeChaos();
         } finally {
             callAll(instances.reversed(), AfterEach.class);
         }

@@ -1,73 +1,86 @@
 package dev.ordeal.junit;
 
-import dev.ordeal.checker.history.Incident;
-import dev.ordeal.checker.history.NemesisEvent.Direction;
-import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
-import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
-import dev.ordeal.checker.history.NemesisEvent.FaultProbed;
-import dev.ordeal.checker.history.NemesisEvent.FaultRef;
-import dev.ordeal.checker.history.NemesisEvent.LiftProbed;
-import dev.ordeal.nemesis.Link;
-import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.EventLoop;
-import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.cluster.live.LiveCluster;
-import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
-import dev.ordeal.nemesis.fault.Injection;
-import java.util.Collection;
+import dev.ordeal.nemesis.system.Attached;
+import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.workloads.execute.ExternalRun;
+import dev.ordeal.workloads.plan.ExternalPlans;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.SystemSpec;
+import dev.ordeal.workloads.run.control.Polling;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Injects faults into the nodes of a test while its clients work. The seed chooses them. They strike one after the other.
+/// The thread that owns the cluster of a test with clients of its own. When the first of their calls has succeeded, it lets the runner
+/// inject the requested faults, heal them, and record both.
 final class Chaos implements AutoCloseable {
-    private static final long MIN_GAP_MILLIS = 300;
-    private static final long MAX_GAP_MILLIS = 1_000;
-
-    /// A fault that strikes a node before it has answered a client again would test nothing.
-    private static final long MAX_SILENCE_MILLIS = 10_000;
+    /// Numbers the names under which plans find the systems of tests that run at the same time.
+    private static final AtomicLong SYSTEMS = new AtomicLong();
 
     private final Recorder recorder;
+    private final TestedSystem system;
     private final Function<EventLoop, LiveCluster> nodes;
-    private final boolean startsThem;
-    private final SplittableRandom random;
-    private final CountDownLatch begun = new CountDownLatch(1);
-    private final CountDownLatch over = new CountDownLatch(1);
-    private final CountDownLatch calm = new CountDownLatch(1);
-    private final CountDownLatch ends = new CountDownLatch(1);
-    private volatile @Nullable LiveCluster running;
-    private volatile List<Fault> faults = List.of();
+    private final Supplier<Duration> time;
+    private final long seed;
     private final Thread thread;
-    private int strikes;
-    private final AtomicInteger effective = new AtomicInteger();
+    final OwnClients clients;
+
+    private final CountDownLatch begun = new CountDownLatch(1);
+    private final CountDownLatch healed = new CountDownLatch(1);
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile @Nullable LiveCluster running;
+
+    /// Null until the test requests a fault.
+    private volatile @Nullable FaultChoice choice;
+
     private volatile @Nullable RuntimeException failure;
 
-    /// @param starts whether the cluster starts the nodes, and so ends them, too
-    Chaos(Recorder recorder, Function<EventLoop, LiveCluster> nodes, boolean starts, long seed) {
+    /// The faults as the test has named them, and their variants that the cluster can inject.
+    private record FaultChoice(String requested, List<Fault> faults) {}
+
+    /// @param time supplies the planned time of the faults, which the test may set later
+    Chaos(
+            Recorder recorder,
+            TestedSystem system,
+            Function<EventLoop, LiveCluster> nodes,
+            Supplier<Duration> time,
+            long seed) {
         this.recorder = recorder;
+        this.system = system;
         this.nodes = nodes;
-        this.startsThem = starts;
-        this.random = new SplittableRandom(seed);
-        this.thread = Thread.ofPlatform().name("chaos").daemon().unstarted(this::rage);
+        this.time = time;
+        this.seed = seed;
+        this.clients = recorder.watchClients();
+        this.thread = Thread.ofPlatform().name("chaos").daemon().unstarted(this::runCluster);
+        // The planner looks systems up, and must not load them again with the classes of each seed.
+        thread.setContextClassLoader(Chaos.class.getClassLoader());
     }
 
-    Chaos begin() {
+    /// Starts the nodes or attaches to them, and returns when they accept connections.
+    void begin() {
         thread.start();
         await(begun);
         throwFailure();
-        return this;
     }
 
-    void faults(String list) {
+    /// Requests faults, as `--faults` takes them.
+    void request(String list) {
+        if (choice != null || clients.haveStopped()) {
+            throw new IllegalStateException(
+                    "name all faults of a test in one call, before ordeal.run(…): \"kill,pause\"");
+        }
         LiveCluster cluster = Objects.requireNonNull(running, "begin first");
         List<Fault> wanted = Faults.parse(list, fault -> cluster.whyUnsupported(fault).isEmpty());
         for (Fault fault : wanted) {
@@ -76,7 +89,101 @@ final class Chaos implements AutoCloseable {
                 throw new IllegalArgumentException(fault.text() + " is not possible: " + why.get());
             }
         }
-        faults = wanted;
+        choice = wanted.isEmpty() ? null : new FaultChoice(list, wanted);
+    }
+
+    boolean hasFaults() {
+        return choice != null;
+    }
+
+    /// Whether the clients must go on, because faults are still to come, or the healed cluster has not served them yet.
+    boolean needsClients() {
+        return isDue() && healed.getCount() > 0 && !clients.haveStopped();
+    }
+
+    /// A fault that strikes before the cluster has answered a client would test nothing.
+    private boolean isDue() {
+        return hasFaults() && clients.answers() > 0;
+    }
+
+    private void runCluster() {
+        EventLoop loop = new EventLoop();
+        try (LiveCluster cluster = nodes.apply(loop)) {
+            listenOutsideRun(cluster);
+            loop.runUntil(cluster.start());
+            running = cluster;
+            begun.countDown();
+            boolean isDue =
+                    loop.runUntil(
+                            new Polling(loop).until(now -> clients.haveStopped(), this::isDue));
+            if (isDue) {
+                runFaults(cluster, loop);
+            }
+            // The test may stop its own nodes as soon as its clients have ended. Ours run on.
+            boolean outlivesClients = !(system instanceof Attached);
+            if (outlivesClients) {
+                healed.countDown();
+                await(closed);
+            }
+            if (outlivesClients || !isDue) {
+                loop.runUntil(cluster.lookAtNodes());
+            }
+        } catch (RuntimeException e) {
+            failure = e;
+        } catch (Error e) {
+            failure = new IllegalStateException("the thread that injects faults failed: " + e, e);
+        } finally {
+            begun.countDown();
+            healed.countDown();
+        }
+    }
+
+    /// Records the failures of nodes and of the environment until a runner does. An incident that would end a run fails the test
+    /// with an error.
+    private void listenOutsideRun(LiveCluster cluster) {
+        long origin = recorder.originNanos;
+        cluster.onNodeFailure(failed -> recorder.nemesis(failed.at(failed.timeNanos() - origin)));
+        cluster.onIncident(incident -> {
+            recorder.nemesis(incident.shiftedBy(-origin).toEvent(incident.toNanos() - origin));
+            if (incident.kind().endsRun()) {
+                throw new ClusterException.EnvironmentFailed(incident.sentence());
+            }
+        });
+    }
+
+    private void runFaults(LiveCluster cluster, EventLoop loop) {
+        FaultChoice chosen = Objects.requireNonNull(choice);
+        String name = "nodes-of-test-" + SYSTEMS.incrementAndGet();
+        ClusterKind kind = system instanceof Attached ? ClusterKind.ATTACH : ClusterKind.JVM;
+        Instances.add(name, () -> system);
+        try {
+            SystemSpec spec = new SystemSpec(name, kind, cluster.nodes().size());
+            Scenario plan =
+                    ExternalPlans.draw(spec, chosen.requested, chosen.faults, time.get(), seed);
+            new ExternalRun(cluster, loop, new NemesisLog(recorder), recorder.originNanos)
+                    .run(plan, clients);
+        } finally {
+            Instances.remove(name);
+        }
+    }
+
+    /// Tells the runner that the clients have stopped, and waits until all faults are lifted. Nodes that were started here run on.
+    void awaitHealing() {
+        clients.noteStopped();
+        await(healed);
+        throwFailure();
+    }
+
+    @Override
+    public void close() {
+        clients.noteStopped();
+        closed.countDown();
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        throwFailure();
     }
 
     private static void await(CountDownLatch latch) {
@@ -92,124 +199,5 @@ final class Chaos implements AutoCloseable {
         if (thrown != null) {
             throw thrown;
         }
-    }
-
-    boolean wasInVain() {
-        return !faults.isEmpty() && effective.get() == 0;
-    }
-
-    private void rage() {
-        EventLoop loop = new EventLoop();
-        try (LiveCluster cluster = nodes.apply(loop)) {
-            long origin = System.nanoTime() - recorder.nanos();
-            cluster.onNodeFailure(it -> recorder.nemesis(it.at(it.timeNanos() - origin)));
-            cluster.onIncident(incident -> recordIncident(incident.shiftedBy(-origin)));
-            loop.runUntil(cluster.start());
-            running = cluster;
-            begun.countDown();
-            while (!isOverWithin(10)) {
-                if (!faults.isEmpty() && awaitSuccess() && !pause(MIN_GAP_MILLIS, MAX_GAP_MILLIS)) {
-                    strike(loop, cluster);
-                }
-            }
-            if (startsThem) {
-                calm.countDown();
-                await(ends);
-            }
-            loop.runUntil(cluster.lookAtNodes());
-        } catch (RuntimeException e) {
-            failure = e;
-        } catch (Error e) {
-            failure = new IllegalStateException("the thread that injects faults failed: " + e, e);
-        } finally {
-            begun.countDown();
-            calm.countDown();
-        }
-    }
-
-    /// An incident that would end a run fails the test with an error, so that it neither passes nor reports a violation.
-    private void recordIncident(Incident incident) {
-        recorder.nemesis(incident.toEvent(incident.toNanos()));
-        if (incident.kind().endsRun()) {
-            throw new ClusterException.EnvironmentFailed(incident.sentence());
-        }
-    }
-
-    /// @return false if the chaos has ended
-    private boolean awaitSuccess() {
-        long before = recorder.succeeded.get();
-        for (long waited = 0; waited < MAX_SILENCE_MILLIS; waited += 10) {
-            if (recorder.succeeded.get() != before) {
-                return true;
-            }
-            if (isOverWithin(10)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /// @return whether the chaos has ended
-    private boolean pause(long minMillis, long maxMillis) {
-        return isOverWithin(random.nextLong(minMillis, maxMillis + 1));
-    }
-
-    private boolean isOverWithin(long millis) {
-        try {
-            return over.await(millis, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
-    }
-
-    private void strike(EventLoop loop, LiveCluster cluster) {
-        Fault fault = faults.get(random.nextInt(faults.size()));
-        Optional<Course> course = fault.aim(cluster.nodes(), Optional.empty(), random);
-        if (course.isEmpty()) {
-            return;
-        }
-        FaultRef ref = new FaultRef(++strikes, fault.kind(), fault.text(), fault.variant(), "");
-        for (Course.Step step : course.get().steps()) {
-            Injection injection = step.injection();
-            List<String> hit = injection.nodes().stream().map(NodeId::name).toList();
-            loop.runUntil(cluster.strike(injection));
-            long struckNanos = recorder.nanos();
-            recorder.nemesis(new FaultInjected(struckNanos, ref, hit, cut(injection), List.of()));
-            ProbeResult struck = loop.runUntil(cluster.probe(injection, true));
-            boolean works = struck.asExpected();
-            recorder.nemesis(new FaultProbed(recorder.nanos(), ref, works, struck.evidence()));
-            effective.addAndGet(works ? 1 : 0);
-            var unused = pause(fault.lasting().minMillis(), fault.lasting().maxMillis());
-            loop.runUntil(cluster.heal(injection));
-            recorder.nemesis(new FaultLifted(recorder.nanos(), ref, hit));
-            ProbeResult healed = loop.runUntil(cluster.probe(injection, false));
-            boolean lifted = healed.asExpected();
-            recorder.nemesis(new LiftProbed(recorder.nanos(), ref, lifted, healed.evidence()));
-        }
-    }
-
-    private static List<Direction> cut(Injection injection) {
-        Collection<Link> links = injection instanceof Injection.Cut(var cut) ? cut : List.of();
-        return links.stream().map(it -> new Direction(it.from().name(), it.to().name())).toList();
-    }
-
-    /// Lifts all faults, and waits until that is complete. Nodes that were started here run on.
-    void calm() {
-        over.countDown();
-        await(calm);
-        throwFailure();
-    }
-
-    @Override
-    public void close() {
-        over.countDown();
-        ends.countDown();
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        throwFailure();
     }
 }

@@ -27,12 +27,14 @@ import org.opentest4j.TestAbortedException;
 public final class HistoryAssert {
     private static final String LINEARIZABLE = "linearizable ";
 
+    /// The time for minimizing the evidence is short, because there may be many seeds.
+    static final Bounds USUAL_BOUNDS = Bounds.defaults().withExplainTime(Duration.ofSeconds(2));
+
     private final History history;
     private Import how = Import.USUAL;
     private Undecided undecided = Undecided.FAILS;
 
-    /// The time for minimizing the evidence. It is short, because there may be many seeds.
-    private Bounds bounds = Bounds.defaults().withExplainTime(Duration.ofSeconds(2));
+    private Bounds bounds = USUAL_BOUNDS;
 
     private @Nullable Path page;
     private boolean mayLoseCommits;
@@ -143,13 +145,13 @@ public final class HistoryAssert {
         }
     }
 
-    JudgedRun judge(String check) {
+    private JudgedRun judge(String check) {
         List<String> checks = HistoryChecks.of(mayLoseCommits, lockExpiry).select(check, history);
         return JudgedRun.history(inWordsOf(check), checks, page, new Judge(), bounds);
     }
 
     /// What a test recorded has the names of its own operations, as files have.
-    private History inWordsOf(String check) {
+    History inWordsOf(String check) {
         if (!check.startsWith(LINEARIZABLE) && how.rules().answers().isEmpty()) {
             return history;
         }

@@ -13,12 +13,11 @@ public final class Nodes {
         this.chaos = chaos;
     }
 
-    /// Injects faults from now on, until the clients of [Ordeal#run(Ordeal.Step)] or the test method have ended. Then every node runs
-    /// again, and every link is open. If no fault took effect, the test fails.
+    /// Injects faults while the clients of [Ordeal#run(Ordeal.Step)] work, as [Ordeal#chaos(String, ChaosNode...)] does.
     ///
     /// @param faults as `ordeal run --faults` takes them: `partition,kill:one,power`
     public Nodes faults(String faults) {
-        chaos.faults(faults);
+        chaos.request(faults);
         return this;
     }
 

@@ -49,10 +49,7 @@ public final class Ordeal {
     }
 
     /// Faults need some seconds.
-    private static final Length WITH_NODES = (steps, nanos) -> nanos >= 10_000_000_000L;
-
-    /// In virtual time a call takes a fraction of a millisecond. With this pause at most, a client makes about a hundred in a second.
-    private static final int PAUSE_MILLIS = 20;
+    private static final Duration TIME_WITH_NODES = Duration.ofSeconds(10);
 
     private final long seed;
 
@@ -65,7 +62,10 @@ public final class Ordeal {
     private final SplittableRandom seeds;
     final List<SystemOrdeal> systems = new ArrayList<>();
     final List<SystemOutcome> outcomes = new ArrayList<>();
-    final List<Chaos> chaos = new ArrayList<>();
+
+    /// Null unless the test has nodes beside clients of its own.
+    @Nullable Chaos chaos;
+
     private final List<String> allowed = new ArrayList<>();
     private final @Nullable Path plan;
 
@@ -82,6 +82,9 @@ public final class Ordeal {
     private volatile boolean wasAskedForSeed;
     private int clients = 4;
     private Length length = Length.USUAL;
+
+    /// The time for which faults are planned at once.
+    private volatile Duration faultTime = TIME_WITH_NODES;
 
     /// Whether the test runs in virtual time, where it has no nodes.
     private final boolean alone;
@@ -138,7 +141,7 @@ public final class Ordeal {
     }
 
     /// Sets the number of steps of each client; by default 1,000, or as many as half a second allows, and 50 at least. With
-    /// [#nodes], clients work for 10 s.
+    /// nodes, clients work for 10 s. Under faults they make further steps, until the healed cluster has served them.
     public Ordeal operations(int number) {
         int most = positive(number);
         length = (steps, nanos) -> steps >= most;
@@ -148,6 +151,7 @@ public final class Ordeal {
     /// Lets clients repeat their steps for this time, instead of a fixed number.
     public Ordeal time(Duration duration) {
         length = (steps, nanos) -> nanos >= duration.toNanos();
+        faultTime = duration;
         return this;
     }
 
@@ -259,20 +263,36 @@ public final class Ordeal {
         Simulation here = Objects.requireNonNull(Simulation.here());
         here.preemption *= 1_000;
         here.switches = null;
-        length = length.equals(Length.USUAL) ? WITH_NODES : length;
         Programs programs = new Programs(main, arguments);
         ClusterSpec spec = new ClusterSpec(number, folder().resolve("nodes"), programs, seed);
-        return new Nodes(programs, begin(loop -> JvmCluster.create(spec.allowing(allowed), loop)));
+        return new Nodes(
+                programs, begin(programs, loop -> JvmCluster.create(spec.allowing(allowed), loop)));
     }
 
-    private Chaos begin(Function<EventLoop, LiveCluster> nodes) {
-        Chaos begun = new Chaos(recorder, nodes, alone, seeds.nextLong());
-        chaos.add(begun);
-        return begun.begin();
+    private Chaos begin(TestedSystem system, Function<EventLoop, LiveCluster> nodes) {
+        if (chaos != null) {
+            throw new IllegalStateException(
+                    "a test has one cluster: name all its nodes and faults in one call");
+        }
+        if (length.equals(Length.USUAL)) {
+            time(TIME_WITH_NODES);
+        }
+        Chaos begun = new Chaos(recorder, system, nodes, () -> faultTime, seeds.nextLong());
+        chaos = begun;
+        begun.begin();
+        return begun;
     }
 
-    /// Injects faults into these nodes from now on, until the clients of [#run(Step)] or the test method have ended. Then every
-    /// node runs again, and every link is open. If no fault took effect, the test fails.
+    /// Lifts all faults, and stops the nodes that the test has not started itself.
+    void closeChaos() {
+        if (chaos != null) {
+            chaos.close();
+        }
+    }
+
+    /// Injects faults into these nodes while the clients of [#run(Step)] work. Then every node runs again, every link is open, and
+    /// the clients go on until the cluster has served them. The test is judged as any run: it fails if the cluster does not
+    /// recover, or if a fault never took effect.
     ///
     /// @param faults as `ordeal run --faults` takes them: `kill,pause:one,partition`
     public Ordeal chaos(String faults, ChaosNode... nodes) {
@@ -284,7 +304,7 @@ public final class Ordeal {
         OwnNodes system = new OwnNodes(List.of(nodes));
         ClusterSpec plain = new ClusterSpec(nodes.length, folder().resolve("nodes"), system);
         ClusterSpec spec = needsClocks && system.areContainers() ? plain.withClocks() : plain;
-        begin(loop -> AttachedCluster.create(spec.allowing(allowed), loop)).faults(faults);
+        begin(system, loop -> AttachedCluster.create(spec.allowing(allowed), loop)).request(faults);
         return this;
     }
 
@@ -319,6 +339,9 @@ public final class Ordeal {
     ///
     /// @throws Exception that a step threw outside a recorded call, because the test is wrong
     public void run(Step step) throws Exception {
+        if (chaos != null) {
+            chaos.clients.noteStarted(clients);
+        }
         CountDownLatch ready = new CountDownLatch(clients);
         List<Future<?>> ends = new ArrayList<>();
         ThreadFactory daemons = Thread.ofPlatform().name("client-", 0).daemon().factory();
@@ -329,7 +352,11 @@ public final class Ordeal {
                         threads.submit(() -> {
                             ready.countDown();
                             ready.await();
-                            steps(client, step);
+                            if (chaos == null) {
+                                repeat(step, client);
+                            } else {
+                                repeatUnder(chaos, new PacedStep(step, alone), client);
+                            }
                             return null;
                         }));
             }
@@ -345,20 +372,33 @@ public final class Ordeal {
             }
             throw e;
         } finally {
-            chaos.forEach(Chaos::calm);
+            if (chaos != null) {
+                chaos.awaitHealing();
+            }
         }
     }
 
-    private void steps(RecordedClient client, Step step) throws Exception {
+    private void repeat(Step step, RecordedClient client) throws Exception {
         long began = System.nanoTime();
         for (int steps = 0; !length.isReached(steps, System.nanoTime() - began); steps++) {
             if (Thread.currentThread().isInterrupted()) {
                 return;
             }
             step.next(client);
-            if (alone && !chaos.isEmpty()) {
-                Thread.sleep(client.random().nextInt(PAUSE_MILLIS));
+        }
+    }
+
+    /// Repeats the step as the test has asked, and then for as long as the faults and the healing need clients.
+    private void repeatUnder(Chaos faults, Step step, RecordedClient client) throws Exception {
+        try {
+            repeat(step, client);
+            faults.clients.noteFinished();
+            while (faults.needsClients() && !Thread.currentThread().isInterrupted()) {
+                step.next(client);
             }
+        } catch (Exception | Error e) {
+            faults.clients.noteStopped(); // The test has failed, so further faults are in vain.
+            throw e;
         }
     }
 }

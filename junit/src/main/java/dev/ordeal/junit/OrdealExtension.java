@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.extension.ConditionEvaluationResult.enabled;
 
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Histories;
-import dev.ordeal.checker.history.History;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.search.regression.RegressionFile;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.workload.TestProperties;
 import java.io.IOException;
@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -203,7 +202,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
 
         @Override
         public void afterTestExecution(ExtensionContext context) {
-            ordeal.chaos.forEach(Chaos::close);
+            ordeal.closeChaos();
             if (context.getExecutionException().isPresent()) {
                 return; // The test has already failed.
             }
@@ -218,7 +217,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         private void judge(ExtensionContext context) {
             judgeSystems(context);
             Reply reply = repeatable == null ? Reply.of(ordeal) : repeatable.reply();
-            if (ordeal.checks.isEmpty() && reply.empty()) {
+            if (ordeal.checks.isEmpty() && reply.empty() && !reply.hasNodes()) {
                 if (repeatable == null) {
                     requireAnything(); // Otherwise the interleaving is what is tested.
                 }
@@ -228,37 +227,26 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             if (repeatable == null) {
                 ordeal.recorder().writeTo(file);
             }
-            if (reply.nodes()) {
-                judge(context, file, Set.of("nodes"));
-            }
-            if (ordeal.checks.isEmpty()) {
+            if (ordeal.checks.isEmpty() && !reply.hasNodes()) {
                 return; // The test made its own assertions.
             }
-            if (reply.succeeded() == 0) {
+            boolean needsCalls = !ordeal.checks.isEmpty() || reply.hasFaults();
+            boolean lacksCalls = needsCalls && reply.succeeded() == 0;
+            if (lacksCalls && !reply.hasNodes()) {
                 requireAnythingThrown(reply.thrown());
             }
-            judge(context, file, ordeal.checks);
-            if (reply.inVain()) {
-                String message =
-                        name
-                                + ": no fault took effect, so the clients had nothing to survive: let them work longer, ordeal.time(Duration.ofSeconds(10))";
-                HistoryAssert.require(
-                        new Verdict.Undecided(message), invocation.test().undecided(), message);
-            }
-        }
-
-        private void judge(ExtensionContext context, Path file, Set<String> checks) {
-            History history = Histories.readWritten(file);
             Path page = ordeal.folder().resolve("report.html");
-            String files = "history:   %s%nreport:    %s%n".formatted(file, page);
-            for (String check : checks) {
-                JudgedRun judged =
-                        new HistoryAssert(history)
-                                .answers(ordeal.answers.toArray(String[]::new))
-                                .reportTo(page)
-                                .judge(check);
-                decide(context, judged.judgement().verdict(), judged.text().strip(), files);
+            ClusterKind cluster = repeatable == null ? ClusterKind.ATTACH : ClusterKind.JVM;
+            JudgedRun judged =
+                    new RecordedCalls(Histories.readWritten(file), ordeal.checks, reply)
+                            .judge(cluster, page);
+            Verdict verdict = judged.judgement().verdict();
+            // A node that has crashed says better why no call succeeded.
+            if (lacksCalls && !(verdict instanceof Verdict.Violated)) {
+                requireAnythingThrown(reply.thrown());
             }
+            String files = "history:   %s%nreport:    %s%n".formatted(file, page);
+            decide(context, verdict, judged.text().strip(), files);
         }
 
         private void requireAnything() {

@@ -2,6 +2,7 @@ package dev.ordeal.junit;
 
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryLog;
+import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.junit.Recorder.Event;
 import java.util.Arrays;
@@ -36,6 +37,9 @@ public final class RecordedClient {
     private long process;
 
     private long lastCallNanos;
+
+    /// The number of its calls that have thrown.
+    long failures;
 
     RecordedClient(Recorder recorder, List<Event> events, long seed) {
         this.recorder = recorder;
@@ -176,6 +180,11 @@ public final class RecordedClient {
                 result == null
                         ? log -> log.mismatch(now, caller, f, name, History.NO_VERSION)
                         : log -> log.ok(now, caller, f, name, result, History.NO_VERSION));
+        OwnClients watcher = recorder.watcher;
+        if (watcher != null && result != null) {
+            Object given = argument instanceof Result.Value(var plain) ? plain : null;
+            watcher.noteServed(f, Operation.reads(f, given), began);
+        }
         return new Answer.Ok<>(value);
     }
 
@@ -183,6 +192,7 @@ public final class RecordedClient {
         long now = recorder.nanos();
         lastCallNanos = now - began;
         long caller = process;
+        failures++;
         recorder.thrown(thrown);
         if (thrown instanceof InterruptedException) {
             Thread.currentThread().interrupt();

@@ -10,6 +10,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -26,7 +27,8 @@ public final class Recorder {
     /// @param line writes it
     record Event(long nanos, Consumer<HistoryLog> line) {}
 
-    private final long originNanos;
+    final long originNanos;
+    private final boolean alone;
     final AtomicLong processes = new AtomicLong();
     final AtomicLong values = new AtomicLong();
     final AtomicLong succeeded = new AtomicLong();
@@ -36,12 +38,16 @@ public final class Recorder {
     final Meeting meeting;
     volatile @Nullable Throwable firstThrown;
 
+    /// Null unless the test has nodes for faults. It is set before clients start their calls.
+    @Nullable OwnClients watcher;
+
     public Recorder() {
         this(false);
     }
 
     /// @param alone whether it is in virtual time, which begins with 0, and where the seed decides which calls overlap
     Recorder(boolean alone) {
+        this.alone = alone;
         meeting = new Meeting(!alone);
         originNanos = alone ? 0 : System.nanoTime();
     }
@@ -57,10 +63,19 @@ public final class Recorder {
     ///
     /// @param seed of its random numbers
     public RecordedClient client(long seed) {
-        List<Event> part = new ArrayList<>();
+        // The runner reads the calls while clients add more. In virtual time, one thread runs at a
+        // time.
+        List<Event> part =
+                alone ? new ArrayList<>() : Collections.synchronizedList(new ArrayList<>());
         parts.add(part);
         meeting.join();
         return new RecordedClient(this, part, seed);
+    }
+
+    /// Reports all further successful calls to the returned object.
+    OwnClients watchClients() {
+        watcher = new OwnClients(this);
+        return watcher;
     }
 
     long nanos() {
@@ -97,8 +112,10 @@ public final class Recorder {
     }
 
     private synchronized void writeTo(HistoryLog log) {
-        Stream<Event> all = Stream.concat(parts.stream().flatMap(List::stream), nemesis.stream());
-        all.sorted(comparingLong(Event::nanos)).forEach(event -> event.line().accept(log));
+        Stream<Event> calls = parts.stream().flatMap(part -> List.copyOf(part).stream());
+        Stream.concat(calls, nemesis.stream())
+                .sorted(comparingLong(Event::nanos))
+                .forEach(event -> event.line().accept(log));
     }
 
     boolean isEmpty() {

@@ -70,7 +70,6 @@ final class Repeatable implements InvocationInterceptor {
         reply = replied;
         replied.printed().forEach(System.out::println);
         replied.checks().forEach(ordeal::expectCheck);
-        replied.answers().forEach(ordeal::answers);
         if (replied.failure() != null) {
             Throwable thrown = replied.failure().here();
             if (thrown instanceof TestAbortedException) {

@@ -17,8 +17,8 @@ record Reply(
         List<String> answers,
         boolean empty,
         long succeeded,
-        boolean nodes,
-        boolean inVain,
+        boolean hasNodes,
+        boolean hasFaults,
         @Nullable Thrown thrown,
         @Nullable Thrown failure,
         List<String> printed) {
@@ -44,8 +44,8 @@ record Reply(
                 List.copyOf(ordeal.answers),
                 recorder.isEmpty(),
                 recorder.succeeded.get(),
-                !ordeal.chaos.isEmpty(),
-                ordeal.chaos.stream().anyMatch(Chaos::wasInVain),
+                ordeal.chaos != null,
+                ordeal.chaos != null && ordeal.chaos.hasFaults(),
                 Thrown.of(recorder.firstThrown),
                 Thrown.of(failure),
                 List.copyOf(printed));

@@ -83,7 +83,7 @@ final class VirtualInvocation
     @Override
     public void afterTestExecution(ExtensionContext context) {
         if (context.getExecutionException().isEmpty()) {
-            ordeal.chaos.forEach(Chaos::close);
+            ordeal.closeChaos();
         }
     }
 }

@@ -185,7 +185,7 @@ final class VirtualTest {
                                 .formatted(name));
             }
         }
-        if (!ordeal.recorder().isEmpty()) {
+        if (!ordeal.recorder().isEmpty() || ordeal.chaos != null) {
             ordeal.recorder().writeTo(ordeal.folder().resolve("history.jsonl"));
         }
         shared =

@@ -15,6 +15,9 @@ import java.nio.file.Path;
 /// A register over HTTP. Its value is in a file, or, if the file is called `none`, in memory only, where a kill takes it. A replica
 /// asks the primary, whose address is the last argument, and answers with the last value that it heard if that fails.
 final class FileStore {
+    /// With a file of this name, the store answers HTTP 500 for ever after its first restart.
+    static final String FAILS_AFTER_RESTART = "fails-after-restart";
+
     private static byte[] value = new byte[0];
 
     private FileStore() {}
@@ -26,11 +29,17 @@ final class FileStore {
         if (durable && Files.exists(file)) {
             value = Files.readAllBytes(file);
         }
+        boolean isBroken = file.endsWith(FAILS_AFTER_RESTART) && Files.exists(file);
         HttpServer server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         server.createContext(
                 "/",
                 exchange -> {
+                    if (isBroken) {
+                        exchange.sendResponseHeaders(500, -1);
+                        exchange.close();
+                        return;
+                    }
                     if (exchange.getRequestMethod().equals("PUT")) {
                         value = exchange.getRequestBody().readAllBytes();
                         if (durable) {

@@ -91,7 +91,16 @@ final class RepeatableTest {
             register(ordeal, "kill");
         }
 
+        @OrdealTest(seeds = 1, model = "register", repeatable = true)
+        void aRestartedNodeOnlyFails(Ordeal ordeal) throws Exception {
+            register(ordeal, "kill:one", FileStore.FAILS_AFTER_RESTART);
+        }
+
         private static void register(Ordeal ordeal, String faults) throws Exception {
+            register(ordeal, faults, "value");
+        }
+
+        private static void register(Ordeal ordeal, String faults, String file) throws Exception {
             Nodes nodes =
                     ordeal.nodes(
                                     1,
@@ -99,7 +108,7 @@ final class RepeatableTest {
                                     node ->
                                             List.of(
                                                     "" + node.listen("client").port(),
-                                                    node.data().resolve("value").toString()))
+                                                    node.data().resolve(file).toString()))
                             .faults(faults);
             String url = "http://" + nodes.addresses().getFirst() + "/";
             ordeal.clients(3)
@@ -170,13 +179,25 @@ final class RepeatableTest {
         List<Throwable> first = run("aValueIsForgotten");
 
         assertThat(first).hasSize(1).first().isInstanceOf(AssertionFailedError.class);
-        assertThat(first.getFirst()).hasMessageContaining("VIOLATED: lost write of x");
+        assertThat(first.getFirst()).hasMessageContaining("VIOLATED: stale read of x");
         assertThat(run("aValueIsForgotten").getFirst()).hasMessage(first.getFirst().getMessage());
     }
 
     @Test
     void nodesKeepWhatTheyWrote() {
         assertThat(run("aKilledProcessForgetsNothing")).isEmpty();
+        assertThat(folder.resolve("Users.aKilledProcessForgetsNothing/seed-1/report.html"))
+                .content()
+                .contains("so no probe can be sent")
+                .doesNotContain(" opportunities");
+    }
+
+    @Test
+    void aNodeThatNeverServesAfterItsRestartViolatesProgress() {
+        assertThat(run("aRestartedNodeOnlyFails"))
+                .singleElement()
+                .asString()
+                .contains("VIOLATED: no read was answered in the");
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.events.UnprobedLoad;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Outcome;
@@ -74,7 +75,9 @@ public final class Progress {
             if (canWorkloadRead()) {
                 answered("read", since);
             }
-            answered("write", since);
+            if (canWorkloadWrite()) {
+                answered("write", since);
+            }
         } else {
             // Earlier there are the start of the cluster and the faults.
             open.add("the run ended before a fault was healed, so progress was not tested");
@@ -102,6 +105,12 @@ public final class Progress {
         return IntStream.range(0, history.size()).noneMatch(i -> UNREADABLE.contains(history.f(i)))
                 && IntStream.range(0, history.size())
                         .anyMatch(i -> history.f(i).equals("txn") || history.onlyReads(i));
+    }
+
+    /// Only a test's own clients may do nothing but read.
+    private boolean canWorkloadWrite() {
+        return !UnprobedLoad.isIn(history)
+                || !IntStream.range(0, history.size()).allMatch(history::onlyReads);
     }
 
     private void healed(long atNanos) {
@@ -144,7 +153,11 @@ public final class Progress {
             unanswered.add(i);
         }
         if (!asked) {
-            open.add("no %s was tried after %s".formatted(kind, since));
+            String remedy =
+                    UnprobedLoad.isIn(history)
+                            ? ": end the test with ordeal.run(…), whose clients go on until then"
+                            : "";
+            open.add("no %s was tried after %s%s".formatted(kind, since, remedy));
         } else if (end - healed < bound) {
             open.add(
                     "the run ended %s after %s, before any %s was answered"

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.reach;
 
+import dev.ordeal.checker.events.UnprobedLoad;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.RunPhase;
 import java.util.Comparator;
@@ -216,6 +217,7 @@ final class Opportunities {
             case MAJORITY_WRITES ->
                     isExpectedToServeDuring(
                             isolations.stream().filter(outage -> !outage.hitsLeader()).toList());
+            case CHOOSES_OPERATIONS -> !UnprobedLoad.isIn(history);
             case CAN_SPARE_NODE -> canSpareNode;
             case CLIENTS_STAY -> !hasBypassedNode;
             case SETS_IF_ABSENT -> hasAnsweredSetIfAbsent;

@@ -42,6 +42,9 @@ public enum Premise {
     /// A compare-and-set that expected no value was answered.
     SETS_IF_ABSENT("no such compare-and-set was answered"),
 
+    /// The runner sends the operations, and so can aim them at an isolated node.
+    CHOOSES_OPERATIONS("the test's own clients choose the operations, so no probe can be sent"),
+
     /// The plan has the probe before the load, as a new one from `ordeal run` does.
     HAS_PROBES("the plan has no probe for it"),
 
@@ -77,6 +80,7 @@ public enum Premise {
                     CLIENTS_STAY,
                     HAS_FRESH_KEYS,
                     SETS_IF_ABSENT,
+                    CHOOSES_OPERATIONS,
                     HAS_PROBES,
                     PROBES_STRIKES ->
                     false;

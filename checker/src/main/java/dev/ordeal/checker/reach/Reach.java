@@ -1,5 +1,6 @@
 package dev.ordeal.checker.reach;
 
+import dev.ordeal.checker.events.UnprobedLoad;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
@@ -251,6 +252,11 @@ public final class Reach {
 
     /// How far the run has tested each mistake of its goal.
     public List<TestedMistake> mistakes() {
+        if (UnprobedLoad.isIn(history)) {
+            return Stream.concat(Mistake.OF_READS.stream(), Mistake.OF_WRITES.stream())
+                    .map(mistake -> new TestedMistake(mistake, 0, Premise.CHOOSES_OPERATIONS))
+                    .toList();
+        }
         return opportunities().toList();
     }
 

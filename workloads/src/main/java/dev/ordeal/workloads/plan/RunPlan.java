@@ -292,7 +292,7 @@ public record RunPlan(
                 .toList();
     }
 
-    RunPlan withStrikes(List<Strike> others) {
+    public RunPlan withStrikes(List<Strike> others) {
         return new RunPlan(arrivals, others, demands, finalReads, episodes, requests);
     }
 

@@ -14,6 +14,7 @@ import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.workload.ExternalWorkload;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +90,7 @@ final class SpecValidation {
         known.whyNotNodes(spec.nodes()).ifPresent(why -> require(false, why));
         Set<String> claimed = known.claims().levels().keySet();
         require(
-                claimed.contains(workload.name()),
+                claimed.contains(workload.name()) || workload instanceof ExternalWorkload,
                 "%s cannot run %s: it supports %s"
                         .formatted(known.name(), workload.name(), String.join(", ", claimed)));
         require(

@@ -21,6 +21,8 @@ import dev.ordeal.workloads.run.control.RunException;
 import dev.ordeal.workloads.run.control.RunStop;
 import dev.ordeal.workloads.run.keys.RunKeys;
 import dev.ordeal.workloads.run.load.ChosenRate;
+import dev.ordeal.workloads.run.load.ExternalClients;
+import dev.ordeal.workloads.run.load.ExternalLoad;
 import dev.ordeal.workloads.run.load.Healing;
 import dev.ordeal.workloads.run.load.Load;
 import dev.ordeal.workloads.run.load.RateControl;
@@ -38,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a plan on a cluster, and records what happens. Create one for each run, and call its methods on the scheduler's thread.
@@ -210,12 +213,25 @@ public final class Runner {
         if (stop.isCutShort()) {
             return completedFuture(null);
         }
+        return runLoadAndHeal(load, healing::run);
+    }
+
+    /// Runs the plan's faults and the healing while the caller's own clients send the operations. Call it in place of [#start] and
+    /// [#run], when the cluster has started and has answered them.
+    public CompletableFuture<Void> runWith(ExternalClients external) {
+        listenToCluster();
+        ExternalLoad externalLoad = new ExternalLoad(scenario, cluster, recorder, stop, external);
+        return runLoadAndHeal(externalLoad, externalLoad::awaitProgress);
+    }
+
+    private CompletableFuture<Void> runLoadAndHeal(
+            Load load, Supplier<CompletableFuture<Void>> heal) {
         return stop.orCutShort(
                 load.run()
                         .thenCompose(
                                 loaded -> cluster.restart().exceptionally(stop::cutShortBecauseOf))
                         .thenCompose(restarted -> load.finishAfterRestart())
-                        .thenCompose(finished -> healing.run())
+                        .thenCompose(finished -> heal.get())
                         .thenCompose(agreed -> cluster.lookAtNodes())
                         .thenRun(this::endHistory));
     }

@@ -64,7 +64,7 @@ public record JudgedRun(
         List<String> story,
         @Nullable Path report) {
     /// A run with fewer operations tests nothing, whatever its specification.
-    private static final int MINIMUM_OPERATIONS = 10;
+    public static final int MINIMUM_OPERATIONS = 10;
 
     private static final int MAX_NAMED_INCIDENTS = 3;
 
@@ -281,6 +281,11 @@ public record JudgedRun(
                 reader.logged());
     }
 
+    /// Judges a run whose record is only its history, and reports it as a history.
+    public static JudgedRun runWithoutFolder(RunRecord run, Path page, Bounds bounds) {
+        return report(run.history(), new Judge().judge(run, bounds), page, TextReport::ofHistory);
+    }
+
     /// Judges a history from any source with one check.
     ///
     /// @param page the file for the report page; null: none
@@ -299,14 +304,18 @@ public record JudgedRun(
     /// The same for a check that has no registered name.
     public static JudgedRun history(
             History history, Check check, @Nullable Path page, Bounds bounds) {
+        return history(history, List.of(check.name()), List.of(check), page, bounds);
+    }
+
+    /// The same for several checks, some of which are not registered or replace registered ones.
+    public static JudgedRun history(
+            History history,
+            List<String> checks,
+            List<Check> ownChecks,
+            @Nullable Path page,
+            Bounds bounds) {
         return history(
-                history,
-                List.of(check.name()),
-                List.of(check),
-                page,
-                new Judge(),
-                bounds,
-                TextReport::ofHistory);
+                history, checks, ownChecks, page, new Judge(), bounds, TextReport::ofHistory);
     }
 
     /// The same for a row of a table: its text is only the sentence of the verdict.
@@ -341,6 +350,14 @@ public record JudgedRun(
         Judgement judgement =
                 new Judgement(
                         checks.stream().map(check -> judge.check(check, run, bounds)).toList());
+        return report(history, judgement, page, report);
+    }
+
+    private static JudgedRun report(
+            History history,
+            Judgement judgement,
+            @Nullable Path page,
+            BiFunction<History, Judgement, String> report) {
         Thread.interrupted();
         if (page != null) {
             Folders.write(page, HtmlReport.of(null, history, List.of(), judgement));

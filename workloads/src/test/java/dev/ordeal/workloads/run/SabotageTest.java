@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.ordeal.checker.Expectations;
+import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
@@ -14,6 +15,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.checker.reach.StrikeRecord;
+import dev.ordeal.checker.reach.TestedMistake;
 import dev.ordeal.checker.sufficiency.FaultCounts;
 import dev.ordeal.checker.sufficiency.Sufficiency;
 import dev.ordeal.nemesis.NodeId;
@@ -23,6 +25,7 @@ import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.sim.VirtualTime;
 import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.Extension;
+import dev.ordeal.workloads.plan.ExternalPlans;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.NeverStarted;
 import dev.ordeal.workloads.plan.PlanJson;
@@ -179,18 +182,29 @@ final class SabotageTest {
         Runner runner = new Runner(plan, store, log, 0);
         time.runUntil(runner.start());
         time.runUntil(runner.run());
-        History history = log.history();
+        return judge(log.history(), plan.checks(), runner.extendedPlan().orElse(plan));
+    }
+
+    /// Runs the faults while clients of the test send the operations, as `ordeal.chaos` does.
+    private static Run runWithOwnClients(String faults, long seed, Consumer<ToyStore> setUp) {
+        RunSpec spec = plan("register", faults, seed).spec();
+        Scenario plan = ExternalPlans.draw(spec.target(), faults, spec.faults(), spec.time(), seed);
+        VirtualTime time = new VirtualTime();
+        ToyStore store = new ToyStore(time, seed);
+        setUp.accept(store);
+        History history = ToyClients.run(plan, store, time);
+        return judge(history, List.of("linearizable register", "progress"), plan);
+    }
+
+    private static Run judge(History history, List<String> checks, Scenario plan) {
         Expectations expected =
                 new Expectations(
                         plan.spec().faults().stream().map(Fault::kind).distinct().toList(),
                         10,
                         0,
                         plan.spec().cluster().healing().toNanos());
-        RunRecord record = new RunRecord(history, List.of(), plan.checks(), expected);
-        return new Run(
-                new Judge().judge(record, Bounds.defaults()),
-                record,
-                runner.extendedPlan().orElse(plan));
+        RunRecord record = new RunRecord(history, List.of(), checks, expected);
+        return new Run(new Judge().judge(record, Bounds.defaults()), record, plan);
     }
 
     private static void assertUndecided(Run run, String reason) {
@@ -237,6 +251,49 @@ final class SabotageTest {
                                 + second.reason
                                 + "|no node served|of the load succeeded");
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aStoreThatOnlyFailsAfterARestartViolatesProgress(int restarts) {
+        Consumer<ToyStore> breaks = store -> store.restartsUntilBroken = restarts;
+        for (long seed = 1; seed <= 2; seed++) {
+            for (Run run :
+                    List.of(
+                            run("kill:one", seed, breaks),
+                            runWithOwnClients("kill:one", seed, breaks))) {
+                assertThat(run.judgement.violated())
+                        .as(run.verdict().sentence())
+                        .extracting(Finding::check)
+                        .containsExactly("progress");
+            }
+        }
+    }
+
+    @Test
+    void ownClientsGetTheSameRuleButNoTickForAnyMistake() {
+        for (long seed = 1; seed <= 10; seed++) {
+            Run run = runWithOwnClients(FAULTS, seed, store -> {});
+            assertValid(run);
+            assertThat(run.judgement.mistakes())
+                    .isNotEmpty()
+                    .allMatch(TestedMistake::isLeftOut, "has a dash");
+            assertValid(runWithOwnClients(FAULTS, seed, store -> store.followersRefuse = true));
+            assertValid(
+                    runWithOwnClients(FAULTS, seed, store -> store.failoverNanos = 20 * SECOND));
+            assertThat(runWithOwnClients(FAULTS, seed, store -> store.hasBug = true).verdict())
+                    .isInstanceOf(Verdict.Violated.class);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.MATCH_ANY,
+            names = {"(READS|WRITES)_HANG", "MOST.*", "FAULTS_DO_NOTHING", "LINKS_ARE_BYPASSED"})
+    void aSpoiledTestWithOwnClientsIsUndecided(Sabotage sabotage) {
+        for (long seed = 1; seed <= 2; seed++) {
+            assertUndecided(runWithOwnClients(FAULTS, seed, sabotage.spoil), sabotage.reason);
         }
     }
 

@@ -57,6 +57,9 @@ public final class ToyStore implements Cluster {
 
     boolean bypassesLinks;
 
+    /// After so many restarts of nodes, the store answers every request with HTTP 500.
+    int restartsUntilBroken = Integer.MAX_VALUE;
+
     /// How long a client takes to open, by the number of its process; 0: it is open at once.
     public LongUnaryOperator openingNanos = process -> 0;
 
@@ -96,6 +99,9 @@ public final class ToyStore implements Cluster {
     }
 
     private Completion serve(NodeId node, Operation operation) {
+        if (restartsUntilBroken <= 0) {
+            return new Completion.Unknown("HTTP 500");
+        }
         if (followersRefuse && !node.equals(LEADER)) {
             return new Completion.Failed("not the leader");
         }
@@ -149,6 +155,7 @@ public final class ToyStore implements Cluster {
     @Override
     public CompletableFuture<Void> heal(Injection injection) {
         if (applied.remove(injection)) {
+            restartsUntilBroken -= injection instanceof Injection.Killed ? 1 : 0;
             victims(injection).forEach(node -> staleUntil.put(node, time.nanos() + 2 * SECOND));
         }
         return completedFuture(null);

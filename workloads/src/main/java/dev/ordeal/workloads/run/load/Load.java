@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// The second phase of a run, in which clients send operations while faults strike. Every load follows the plan's [Timetable]; the
-/// implementations differ in what they do beside it, and in when they end.
-public sealed interface Load permits TimedLoad, EpisodeLoad, UpgradeLoad {
+/// The second phase of a run, in which clients send operations while faults strike. A load of our own clients follows the plan's
+/// [Timetable]; the implementations differ in what they do beside it, and in when they end.
+public sealed interface Load permits TimedLoad, EpisodeLoad, UpgradeLoad, ExternalLoad {
 
     /// Creates the kind of load that the plan describes.
     static Load of(

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.run.strikes;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.reach.Gap;
 import dev.ordeal.checker.reach.Obstacle;
 import dev.ordeal.checker.reach.Reach;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Prolongs a load in real time while the run has [gaps][Gap]: it waits for missing answers, and strikes again.
@@ -36,7 +38,7 @@ public final class Overtime {
     private final RecoveryWait recovery;
     private final StrikeProber prober;
     private final LoadTime load;
-    private final Outline outline;
+    private final Supplier<History> history;
 
     /// The planned strikes, followed by the added ones.
     private final List<Strike> strikes;
@@ -52,15 +54,32 @@ public final class Overtime {
             RecoveryWait recovery,
             StrikeProber prober,
             LoadTime load) {
+        this(scenario, cluster, recorder, recovery, prober, load, keepOutline(scenario, recorder));
+    }
+
+    /// @param history supplies the run so far, in which the gaps are found
+    public Overtime(
+            Scenario scenario,
+            Cluster cluster,
+            Recorder recorder,
+            RecoveryWait recovery,
+            StrikeProber prober,
+            LoadTime load,
+            Supplier<History> history) {
         this.prober = prober;
         this.scenario = scenario;
         this.cluster = cluster;
         this.recorder = recorder;
         this.recovery = recovery;
         this.load = load;
-        this.outline = new Outline(scenario);
-        recorder.keep(outline);
+        this.history = history;
         this.strikes = new ArrayList<>(scenario.strikes());
+    }
+
+    private static Supplier<History> keepOutline(Scenario scenario, Recorder recorder) {
+        Outline outline = new Outline(scenario);
+        recorder.keep(outline);
+        return outline::toHistory;
     }
 
     /// Whether a run of this plan may have an overtime. A stored plan may not, because it keeps its faults.
@@ -73,7 +92,7 @@ public final class Overtime {
     }
 
     private List<Gap> gaps() {
-        return Reach.of(outline.toHistory()).map(Reach::findGapsOfLoad).orElse(List.of());
+        return Reach.of(history.get()).map(Reach::findGapsOfLoad).orElse(List.of());
     }
 
     /// Call it when the planned faults are lifted. Completes when its own are lifted, too.

@@ -143,11 +143,21 @@ public final class TextReport {
     public static String ofHistory(History history, Judgement judgement) {
         Summary it = Summary.of(judgement);
         TextReport report = new TextReport(history);
-        String reason = it.reason().isEmpty() ? "" : " (decided by " + it.reason() + ")";
+        boolean isOfRun = !judgement.mistakes().isEmpty();
+        // No engine has decided whether a run made progress, or has tested enough.
+        boolean isOfEngine =
+                !isOfRun
+                        || judgement.violated().stream()
+                                .anyMatch(finding -> Findings.engine(finding) != null);
+        String reason =
+                isOfEngine && !it.reason().isEmpty() ? " (decided by " + it.reason() + ")" : "";
         report.line(it.verdict().toUpperCase(Locale.ROOT) + ": " + it.sentence() + reason);
         Findings.listLimits(judgement).forEach(report::line);
         history.notes().forEach(report::note);
         report.evidence(judgement);
+        if (isOfRun) {
+            report.part(MistakeTable.HEADING, MistakeTable.of(judgement).lines());
+        }
         return report.print();
     }
 
