@@ -44,7 +44,7 @@ runs:
     - if: steps.install.outputs.mode == 'nightly'
       uses: actions/cache/restore@a7833574556fa59680c1b7cb190c1735db73ebf0 # v5.0.0
       with:
-        path: ${{ steps.install.outputs.results }}
+        path: ${{ steps.install.outputs.published }}
         key: ordeal/${{ inputs.name }}/${{ github.run_id }}-${{ github.run_attempt }}
         restore-keys: ordeal/${{ inputs.name }}/
     - if: steps.install.outputs.mode != 'install'
@@ -60,26 +60,21 @@ runs:
         INPUT_SKIP_UNCHANGED: ${{ inputs.skip-unchanged }}
         INPUT_EXPLORE_OPTIONS: ${{ inputs.explore-options }}
         INPUT_NIGHTLY_OPTIONS: ${{ inputs.nightly-options }}
+    # Pull requests from forks can read caches and artifacts, so both get only the masked copy.
+    - id: publish
+      if: always() && (steps.install.outputs.mode == 'nightly' || steps.install.outputs.mode == 'retest')
+      shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      run: '"$GITHUB_ACTION_PATH/dist/action" publish'
     # Also after a violation, so that the next night knows it.
-    - if: always() && steps.install.outputs.mode == 'nightly'
+    - if: always() && steps.publish.outcome == 'success' && steps.install.outputs.mode == 'nightly'
       uses: actions/cache/save@a7833574556fa59680c1b7cb190c1735db73ebf0 # v5.0.0
       with:
-        path: ${{ steps.install.outputs.results }}
+        path: ${{ steps.install.outputs.published }}
         key: ordeal/${{ inputs.name }}/${{ github.run_id }}-${{ github.run_attempt }}
-    # Without the raw logs and data of nodes, in which secrets are not masked.
-    - if: always() && (steps.install.outputs.mode == 'nightly' || steps.install.outputs.mode == 'retest')
+    - if: always() && steps.publish.outcome == 'success'
       uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
       with:
         name: ${{ inputs.name }}
         if-no-files-found: ignore
-        path: |
-          ${{ steps.install.outputs.results }}/*.html
-          ${{ steps.install.outputs.results }}/runs/*/*.html
-          ${{ steps.install.outputs.results }}/runs/*/plan.json
-          ${{ steps.install.outputs.results }}/runs/*/finding.md
-          ${{ steps.install.outputs.results }}/searches/*/*.html
-          ${{ steps.install.outputs.results }}/searches/*/*.plan.json
-          ${{ steps.install.outputs.results }}/nights/*/*.html
-          ${{ steps.install.outputs.results }}/nights/*/summary.md
-          ${{ steps.install.outputs.results }}/nights/*/junit.xml
-          ${{ steps.install.outputs.results }}/plans
+        path: ${{ steps.install.outputs.published }}

@@ -34,23 +34,26 @@ jobs:
           cache: maven
       - uses: actions/cache/restore@a7833574556fa59680c1b7cb190c1735db73ebf0 # v5.0.0
         with:
-          path: results
+          path: published
           key: ${{ matrix.suite }}-${{ github.run_id }}
           restore-keys: ${{ matrix.suite }}-
+      - run: if [ -d published ]; then cp -Rp published/. results && rm -r published; fi
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/install etcd faketime
       - run: ./ordeal nightly suites/${{ matrix.suite }}.yaml
       # Also after a violation, which the next night must know.
+      - run: ./ordeal results publish published
+        if: always()
       - uses: actions/cache/save@a7833574556fa59680c1b7cb190c1735db73ebf0 # v5.0.0
         if: always()
         with:
-          path: results
+          path: published
           key: ${{ matrix.suite }}-${{ github.run_id }}
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         if: always()
         with:
           name: ${{ matrix.suite }}
-          path: results
+          path: published
 
   # It is no group of .ci/night, because it needs a registry.
   official-images:

@@ -7,8 +7,8 @@ RUN apt-get update \
     && apt-get install -y --no-install-recommends ca-certificates docker-buildx docker-cli git nodejs procps python3 \
     && rm -rf /var/lib/apt/lists/*
 
-COPY as-owner /usr/local/bin/
+COPY as-owner entry-point /usr/local/bin/
 COPY ordeal /opt/ordeal
 ENV PATH=/opt/ordeal/bin:$PATH LANG=C.UTF-8
 WORKDIR /work
-ENTRYPOINT ["ordeal"]
+ENTRYPOINT ["entry-point"]

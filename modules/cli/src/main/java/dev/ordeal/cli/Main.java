@@ -36,12 +36,17 @@ import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.nemesis.Closest;
 import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.nemesis.system.InvalidSystemException;
+import dev.ordeal.results.publish.Publication;
+import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -59,6 +64,7 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -237,11 +243,34 @@ public final class Main implements BinaryOutput {
             return ExitCode.BAD_ARGUMENTS.number();
         }
         Secrets.KNOWN.addCommand(whole.expandedArgs());
+        // Some file systems round the time of a file down.
+        Instant start = Instant.now().minusSeconds(2);
         try {
             return new CommandLine.RunLast().execute(whole);
         } catch (Error e) {
             // picocli handles only exceptions, and Java would end with 1, which means violated.
             throw new ExecutionException(command, e.toString(), e);
+        } finally {
+            recordQuotedSecrets(command, start);
+        }
+    }
+
+    /// Tells a later `results publish` which secrets the command has stored in its results directory. A failure must not replace the
+    /// command's verdict.
+    private static void recordQuotedSecrets(CommandLine command, Instant start) {
+        OptionSpec option = command.getCommandSpec().findOption("--results");
+        if (Secrets.KNOWN.isEmpty()
+                || option == null
+                || !(option.getValue() instanceof Path results)) {
+            return;
+        }
+        try {
+            new Publication(results).recordQuotedSecrets(start);
+        } catch (IOException | RecordException e) {
+            command.getErr()
+                    .println(
+                            "warning: publish these results only with the variables of this command, because their secrets could not be listed: "
+                                    + Failure.inOneLine(e));
         }
     }
 

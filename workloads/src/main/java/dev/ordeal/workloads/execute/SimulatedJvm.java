@@ -285,6 +285,8 @@ final class SimulatedJvm implements AutoCloseable {
             Path failure = run.resolve(InsideRun.FAILURE);
             if (directory != null || Files.exists(failure)) {
                 RecordedSecrets.register((directory == null ? lastTry() : directory).nodes());
+            } else {
+                RecordedSecrets.registerThoseOfTry(lastTry().nodes());
             }
             if (Files.exists(failure)) {
                 String nodes = run.resolve(InsideRun.NODES).toString();

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.execute;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.PrivateFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -43,7 +44,10 @@ record WorkFolder(Path path, FileChannel lock) implements AutoCloseable {
                 if (lock.tryLock() != null) {
                     TAKEN.add(folder);
                     Folders.delete(folder);
-                    return new WorkFolder(Files.createDirectories(folder), lock);
+                    // It has the logs and the secrets of the run, and its parent is open to all
+                    // users.
+                    PrivateFolders.restrictToOwner(Files.createDirectory(folder));
+                    return new WorkFolder(folder, lock);
                 }
                 lock.close();
             }

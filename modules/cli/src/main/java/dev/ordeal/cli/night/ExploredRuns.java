@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.virtual.LinuxCluster;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.search.guided.Exploration;
 import dev.ordeal.search.guided.Journal;
 import dev.ordeal.search.guided.SearchShard;
@@ -25,6 +26,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -156,6 +158,7 @@ record ExploredRuns(
                         exploration.run(
                                 new Threads(), budget, command.shrinking(space, budget), mostTries);
             }
+            PrivateFolders.createIn(results, Objects.requireNonNull(corpus.getParent()));
             exploration.saveCorpus(corpus);
         }
         if (!shard.equals(Shard.WHOLE)) {

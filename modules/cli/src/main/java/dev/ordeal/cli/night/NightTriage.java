@@ -194,7 +194,11 @@ final class NightTriage {
         turn.count(
                 done.result() == ExitCode.UNDECIDED && isComplete ? ExitCode.VALID : done.result());
         Signature signature = remembered.signature();
-        Violation again = Violation.of(BugId.of(signature), plan, judgement).orElse(null);
+        Violation again =
+                BugId.of(signature)
+                        .findIn(judgement)
+                        .flatMap(shown -> Violation.of(shown, plan, judgement))
+                        .orElse(null);
         turn.tested().countRepeated();
         violations
                 .repetitions()

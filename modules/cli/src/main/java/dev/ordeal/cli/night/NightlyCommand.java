@@ -17,6 +17,7 @@ import dev.ordeal.descriptions.fetch.Commands;
 import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Progress;
+import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.search.guided.Journal;
 import dev.ordeal.workloads.campaign.ShardedCampaign;
@@ -125,7 +126,7 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
             return judgeAgain().exitCode().number();
         }
         Suite suite = suite(file);
-        Path folder = results.folder();
+        Path folder = PrivateFolders.createResults(results.folder());
         Path nights = Files.createDirectories(folder.resolve("nights"));
         try (FileChannel channel = FileChannel.open(nights.resolve("lock"), CREATE, WRITE);
                 FileLock lock = channel.tryLock()) {

@@ -7,6 +7,7 @@ import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.session.ExitCode;
@@ -55,6 +56,7 @@ record Nights(Path results) {
                                     List.of(last, it.before().night()).contains(memory.night()));
             if (interrupted.isPresent()
                     && Night.read(results, last).filter(Night::hasEnded).isEmpty()) {
+                PrivateFolders.createIn(results, Night.folder(results, last));
                 return interrupted.get();
             }
         }
@@ -70,6 +72,7 @@ record Nights(Path results) {
         Progress begun =
                 new Progress(
                         input, memory, night, Map.of(), List.of(), List.of(), Map.of(), List.of());
+        PrivateFolders.createIn(results, Night.folder(results, name));
         begun.write(results);
         return begun;
     }

@@ -10,6 +10,7 @@ import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.night.Trail;
 import dev.ordeal.results.night.Trail.Symptom;
+import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.Secrets;
@@ -186,6 +187,7 @@ final class Violations {
                 run == null ? List.of() : run.story().stream().map(Secrets.KNOWN::masked).toList();
         String report = directoryOf(run).map(ResultsSite::reportOf).orElse(null);
         Path file = results.resolve(name);
+        PrivateFolders.createIn(results, Objects.requireNonNull(file.getParent()));
         Plans.write(plan, file);
         return new Sightings.Smallest(
                 name, repeats, story, Program.command("replay", file), report);

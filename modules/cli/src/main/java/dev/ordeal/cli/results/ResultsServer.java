@@ -11,16 +11,24 @@ import com.sun.net.httpserver.SimpleFileServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/// Serves a folder to programs on this machine. The file server of the JDK follows no links, and shows no hidden files.
-final class ResultsServer {
+/// Serves a folder to programs on this machine that know its URL. All users can connect to the port, so each path begins with a random
+/// token. A cookie would not do, because browsers send it to every port of a host.
+///
+/// The file server of the JDK follows no links, and shows no hidden files.
+final class ResultsServer implements AutoCloseable {
+    private static final int TOKEN_BYTES = 16;
+
     /// A page of another site may let its own name point to this machine, and then read from it. Its requests have that name.
     private static final Pattern LOCAL =
             Pattern.compile("(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?");
@@ -29,13 +37,23 @@ final class ResultsServer {
     private static final Pattern TEXT =
             Pattern.compile("(/[^./\\\\\\x00][^/\\\\\\x00]*)+\\.(log|jsonl|md|txt|times|ya?ml)");
 
+    private final HttpServer server;
+
+    /// The token with a slash before it.
+    private final String prefix = "/" + drawToken();
+
+    /// Starts to serve.
+    ///
     /// @param port 0 for any free one
-    static HttpServer start(Path folder, int port) throws IOException {
+    ResultsServer(Path folder, int port) throws IOException {
         HttpHandler anyFile = SimpleFileServer.createFileHandler(folder);
         Path root = folder.toRealPath();
         HttpHandler files =
                 exchange -> {
-                    Optional<Path> text = textFile(root, exchange.getRequestURI().getPath());
+                    Optional<Path> text =
+                            textFile(
+                                    root,
+                                    exchange.getRequestURI().getPath().substring(prefix.length()));
                     if (text.isPresent()) {
                         sendText(text.get(), exchange);
                     } else {
@@ -47,16 +65,45 @@ final class ResultsServer {
         HttpHandler here = HttpHandlers.handleOrElse(reads, files, others);
         HttpHandler elsewhere = HttpHandlers.of(403, Headers.of(), "");
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        HttpServer server = HttpServer.create(address, 0);
-        Consumer<HttpExchange> typed =
-                it -> it.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
+        server = HttpServer.create(address, 0);
         server.createContext(
-                        "/", HttpHandlers.handleOrElse(ResultsServer::isLocal, here, elsewhere))
+                "/",
+                HttpHandlers.of(
+                        403, Headers.of(), "Open the whole URL that ordeal serve has printed.\n"));
+        Consumer<HttpExchange> addHeaders =
+                exchange -> {
+                    exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
+                    exchange.getResponseHeaders().set("Referrer-Policy", "no-referrer");
+                };
+        server.createContext(
+                        prefix + "/",
+                        HttpHandlers.handleOrElse(ResultsServer::isLocal, here, elsewhere))
                 .getFilters()
-                .add(Filter.beforeHandler("forbids to guess types", typed));
+                .add(
+                        Filter.beforeHandler(
+                                "forbids to guess types, and to pass the token on", addHeaders));
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.start();
-        return server;
+    }
+
+    private static String drawToken() {
+        byte[] token = new byte[TOKEN_BYTES];
+        new SecureRandom().nextBytes(token);
+        return HexFormat.of().formatHex(token);
+    }
+
+    /// The URL of the folder, which has the token.
+    URI url() {
+        InetSocketAddress address = server.getAddress();
+        return URI.create(
+                "http://%s:%s%s/"
+                        .formatted(
+                                address.getAddress().getHostAddress(), address.getPort(), prefix));
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
     }
 
     /// Empty for other kinds of files, and if the path has a symbolic link.

@@ -1,6 +1,5 @@
 package dev.ordeal.cli.results;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.cli.terminal.Interrupt;
 import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.ResultsOption;
@@ -19,7 +18,7 @@ import picocli.CommandLine.Option;
         name = "serve",
         description = {
             "Serves the results directory on http://127.0.0.1.",
-            "The server is read-only and accepts only local connections, for example from an SSH tunnel.",
+            "The server is read-only and accepts only local connections, for example from an SSH tunnel. The printed URL has a token, without which other users of the machine get nothing.",
             "On your own machine you can open results/index.html without it."
         })
 public final class ServeCommand extends OrdealCommand {
@@ -36,20 +35,18 @@ public final class ServeCommand extends OrdealCommand {
         WrongArgument.when(port < 0 || port > 65_535, "--port must be 0 to 65535, not %s", port);
         Path folder = results.folder().toAbsolutePath().normalize();
         new ResultsSite(folder).refresh(Set.of());
-        HttpServer server;
+        ResultsServer server;
         try {
-            server = ResultsServer.start(folder, port);
+            server = new ResultsServer(folder, port);
         } catch (BindException e) {
             throw new WrongArgument("port %s is in use: choose another with --port", port);
         }
         CountDownLatch stopped = new CountDownLatch(1);
         Interrupt interrupt = new Interrupt("stopped", stopped::countDown, out());
-        try (interrupt) {
-            String address = "http://127.0.0.1:" + server.getAddress().getPort() + "/";
-            out().println(results.folder() + " is on " + address + " until you press Ctrl-C");
+        try (server;
+                interrupt) {
+            out().println(results.folder() + " is on " + server.url() + " until you press Ctrl-C");
             stopped.await();
-        } finally {
-            server.stop(0);
         }
         return 0;
     }

@@ -1,4 +1,4 @@
-/// The commands for the runs in a results folder: timing, serve, and results list, compare and prune.
+/// The commands for the runs in a results folder: timing, serve, and results list, publish, compare and prune.
 @NullMarked
 package dev.ordeal.cli.results;
 

@@ -1,13 +1,13 @@
 package dev.ordeal.cli.run;
 
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.RunOrigin;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +29,7 @@ final class BestPlan {
         }
         try {
             if (directory == null) {
-                directory =
-                        Files.createTempDirectory(Files.createDirectories(results), "shrinking-");
+                directory = PrivateFolders.createTemporary(results, "shrinking-");
                 RunOrigin.write(directory, best.spec());
             }
             Path file = new RunDirectory(directory).plan();

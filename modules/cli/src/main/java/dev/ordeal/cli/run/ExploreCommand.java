@@ -10,6 +10,7 @@ import dev.ordeal.cli.terminal.ShardOption;
 import dev.ordeal.cli.terminal.SystemOptions;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
+import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.guided.Exploration;
 import dev.ordeal.search.guided.Journal;
@@ -255,6 +256,7 @@ public final class ExploreCommand extends OrdealCommand {
                 resumes && !Journal.existsIn(directory),
                 "%s has no search with these options and this seed: leave out --resume",
                 record.results());
+        PrivateFolders.createIn(record.results(), directory);
         return WrongArgument.ifRefused(() ->
                 resumes
                         ? Journal.resume(directory, space.base(), record.messages()::println)

@@ -6,6 +6,7 @@ import dev.ordeal.cli.terminal.SystemLine;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.session.JudgedRun;
@@ -43,8 +44,7 @@ final class RecordOptions {
 
     @Option(
             names = "--private",
-            description =
-                    "Make the results directory, including earlier runs, readable only by you.")
+            description = "Also make a results directory that already exists readable only by you.")
     private boolean isPrivate;
 
     @Mixin RuleOptions rules;
@@ -92,8 +92,9 @@ final class RecordOptions {
         Path folder = results.folder();
         if (isPrivate) {
             try {
-                Files.createDirectories(folder);
-                Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+                Files.setPosixFilePermissions(
+                        PrivateFolders.createResults(folder),
+                        PosixFilePermissions.fromString("rwx------"));
             } catch (IOException e) {
                 throw RunDirectory.unwritable(folder, e);
             }

@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.virtual.ContainerNotes;
+import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.TrialRun;
 import dev.ordeal.workloads.plan.LoadSpec;
@@ -113,7 +114,9 @@ public final class TryCommand extends OrdealCommand {
                 Scenario.of(spec, Conditions.calm(Simulation.tuning(spec)))
                         .withRules(
                                 RunRules.DEFAULT.withStartTimeout(startTimeout).withDateOf(spec));
-        Path nodes = results.folder().resolve("last-try/nodes");
+        Path lastTry = results.folder().resolve("last-try");
+        PrivateFolders.createIn(results.folder(), lastTry);
+        Path nodes = lastTry.resolve("nodes");
         out().printf("starting %s with --cluster %s%n", tested.name(), spec.cluster().word());
         if (!isRaw) {
             SystemSecrets.register(system);

@@ -1,5 +1,6 @@
 package dev.ordeal.cli.terminal;
 
+import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.campaign.ShardFile;
 import java.io.IOException;
@@ -63,6 +64,7 @@ public final class ShardOption {
         if (shard == null) {
             return;
         }
+        PrivateFolders.createIn(folder, folder(folder));
         try {
             ShardFile file = ShardFile.of(command, shard, work, found);
             out.println("shard %s: %s".formatted(shard, file.write(folder(folder), title)));

@@ -2,13 +2,12 @@ package dev.ordeal.cli.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class ResultsServerTest {
     @TempDir Path folder;
-    private HttpServer server;
+    private ResultsServer server;
 
     @BeforeEach
     void start() throws IOException {
@@ -29,17 +28,21 @@ final class ResultsServerTest {
         Files.writeString(folder.resolve("secret.log"), "secret");
         Files.writeString(results.resolve(".hidden.log"), "secret");
         Files.createSymbolicLink(results.resolve("link.log"), folder.resolve("secret"));
-        server = ResultsServer.start(results, 0);
+        server = new ResultsServer(results, 0);
     }
 
     @AfterEach
     void stop() {
-        server.stop(0);
+        server.close();
     }
 
+    /// Sends a request with the token before its path.
     private String request(String line, String host) throws IOException {
-        InetSocketAddress address = server.getAddress();
-        try (Socket socket = new Socket(address.getAddress(), address.getPort())) {
+        return send(line.replaceFirst(" /", " " + server.url().getPath()), host);
+    }
+
+    private String send(String line, String host) throws IOException {
+        try (Socket socket = new Socket(server.url().getHost(), server.url().getPort())) {
             String request = line + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -48,7 +51,22 @@ final class ResultsServerTest {
 
     @Test
     void onlyThisMachineCanConnect() {
-        assertThat(server.getAddress().getAddress().getHostAddress()).isEqualTo("127.0.0.1");
+        assertThat(server.url().getHost()).isEqualTo("127.0.0.1");
+    }
+
+    @Test
+    void withoutTheTokenNothingIsRead() throws IOException {
+        String token = server.url().getPath();
+        for (String path :
+                List.of("/", "/index.html", "/runs/", token.substring(0, 20) + "/index.html")) {
+            assertThat(send("GET " + path, "localhost"))
+                    .as(path)
+                    .contains(" 403 ")
+                    .doesNotContain("all runs", token);
+        }
+        try (ResultsServer another = new ResultsServer(folder, 0)) {
+            assertThat(another.url().getPath()).isNotEqualTo(token).hasSize(34);
+        }
     }
 
     @Test

@@ -1,9 +1,9 @@
 package dev.ordeal.cli.results;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.NewJvm;
 import dev.ordeal.results.page.Browser;
 import dev.ordeal.results.page.BrowserTab;
@@ -13,7 +13,6 @@ import java.io.InputStream;
 import java.net.Proxy;
 import java.net.URI;
 import java.net.URLConnection;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -24,7 +23,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -116,42 +114,23 @@ final class SiteLinksIT {
 
     @Test
     void theServerShowsEveryLinkedFile() throws Exception {
-        HttpServer server = ResultsServer.start(results(), 0);
-        try {
-            assertThat(
-                            targets(
-                                    crawl(
-                                            URI.create(
-                                                    "http://127.0.0.1:"
-                                                            + server.getAddress().getPort()
-                                                            + "/"))))
+        try (ResultsServer server = new ResultsServer(results(), 0)) {
+            assertThat(targets(crawl(server.url())))
                     .anyMatch(file -> file.endsWith("/node.log"))
                     .anyMatch(file -> file.endsWith("/finding.md"));
-        } finally {
-            server.stop(0);
         }
     }
 
     @Test
-    void theArtifactOfTheActionHasTheLogsButNoSecretAndNoDeadLink() throws Exception {
-        List<String> globs =
-                Pattern.compile("(?m)^ +\\$\\{\\{ steps.install.outputs.results }}/(\\S+)$")
-                        .matcher(Files.readString(HOME.resolve("action.yml")))
-                        .results()
-                        .map(line -> line.group(1) + "," + line.group(1) + "/**")
-                        .toList();
+    void aPublishedCopyHasTheLogsButNoSecretAndNoDeadLink() throws Exception {
         Path artifact = scratch.resolve("artifact");
-        copy(
-                results(),
-                artifact,
-                FileSystems.getDefault().getPathMatcher("glob:{" + String.join(",", globs) + "}")
-                        ::matches);
+        assertThat(ordeal("results", "publish", artifact.toString())).endsWith("exit code 0");
 
         assertThat(targets(crawl(artifact.toUri())))
                 .contains(NIGHT)
                 .anyMatch(file -> file.endsWith("/finding.md"));
         for (Path file : files(artifact)) {
-            assertThat(artifact.resolve(file)).content().doesNotContain(SECRET);
+            assertThat(artifact.resolve(file)).content(ISO_8859_1).doesNotContain(SECRET);
             if (file.endsWith("report.html")) {
                 assertThat(artifact.resolve(file)).content().contains("the door opens with ***");
             }

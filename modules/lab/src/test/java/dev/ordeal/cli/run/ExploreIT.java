@@ -182,7 +182,7 @@ final class ExploreIT {
 
         ordeal(1, "nightly DIR/suite.yaml --date 2027-01-01");
 
-        ordeal(1, "replay " + Folders.list(directory.resolve("results/plans")).getFirst());
+        ordeal(1, "replay " + Plans.in(directory.resolve("results/plans")).getFirst());
         assertThat(Folders.list(directory.resolve("results/searches")).getFirst())
                 .isDirectoryContaining("glob:**.html")
                 .isDirectoryNotContaining("glob:**/tries.jsonl");

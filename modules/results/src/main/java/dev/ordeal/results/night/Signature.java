@@ -1,14 +1,18 @@
 package dev.ordeal.results.night;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.ordeal.checker.Severity;
 import dev.ordeal.checker.Titles;
 import dev.ordeal.results.page.HtmlPage;
+import dev.ordeal.results.record.Secrets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The stored form of the identity of a bug.
 ///
@@ -16,8 +20,15 @@ import java.util.stream.Stream;
 /// @param kind the violation in the usual terms, such as `stale read`; empty if it has no name
 /// @param rule the broken rule, such as `election safety`; empty if the check names none
 /// @param shape [the class of fault][#needs] that the smallest run needs, and [its victims][#victims]. A stored signature keeps its words, because its id is made of them
+/// @param unmaskedId the id that it had before a secret in it was masked; empty if none was
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record Signature(String system, String check, String kind, String rule, List<String> shape) {
+public record Signature(
+        String system,
+        String check,
+        String kind,
+        String rule,
+        List<String> shape,
+        @JsonIgnore String unmaskedId) {
     public static final String NEEDS = "needs ";
 
     /// Stands in place of a class of fault if shrinking ended before that was known.
@@ -35,6 +46,28 @@ public record Signature(String system, String check, String kind, String rule, L
         shape = List.copyOf(shape);
     }
 
+    public Signature(String system, String check, String kind, String rule, List<String> shape) {
+        this(system, check, kind, rule, shape, "");
+    }
+
+    /// Reads a stored signature. One from a published copy may be masked, and then keeps its stored id, so that the next night
+    /// recognizes the bug.
+    @JsonCreator
+    static Signature read(
+            @JsonProperty("system") String system,
+            @JsonProperty("check") String check,
+            @JsonProperty("kind") String kind,
+            @JsonProperty("rule") String rule,
+            @JsonProperty("shape") List<String> shape,
+            @JsonProperty("id") @Nullable String storedId) {
+        Signature stored = new Signature(system, check, kind, rule, shape);
+        return storedId != null
+                        && stored.joinParts().contains(Secrets.MASK)
+                        && !storedId.equals(stored.id())
+                ? new Signature(system, check, kind, rule, shape, storedId)
+                : stored;
+    }
+
     public static Signature of(
             String system, String check, String symptom, String needs, List<String> victims) {
         return new Signature(
@@ -48,9 +81,14 @@ public record Signature(String system, String check, String kind, String rule, L
     /// Ten hexadecimal digits that depend on all components.
     @JsonProperty("id")
     public String id() {
+        return unmaskedId.isEmpty()
+                ? HexFormat.of().formatHex(HtmlPage.sha256(joinParts())).substring(0, ID_LENGTH)
+                : unmaskedId;
+    }
+
+    private String joinParts() {
         String named = system.isEmpty() ? "" : system + "\n";
-        String all = named + String.join("\n", check, kind, rule, String.join("\n", shape));
-        return HexFormat.of().formatHex(HtmlPage.sha256(all)).substring(0, ID_LENGTH);
+        return named + String.join("\n", check, kind, rule, String.join("\n", shape));
     }
 
     /// The class of fault in words, such as `needs a crash`; empty if the signature names none.

@@ -1,7 +1,10 @@
 package dev.ordeal.results.night;
 
 import dev.ordeal.results.migration.NightMigration;
+import dev.ordeal.results.record.PrivateFolders;
+import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +26,13 @@ public record Signatures(String night, List<Sightings> all) {
 
     public void write(Path results) {
         StoredJson.write(file(results), this);
+        try {
+            // A signature may quote a crash message, and the results directory may be open to
+            // others.
+            PrivateFolders.restrictToOwner(file(results));
+        } catch (IOException e) {
+            throw RunDirectory.unwritable(results, e);
+        }
     }
 
     private static Path file(Path results) {

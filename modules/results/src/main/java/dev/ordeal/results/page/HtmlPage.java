@@ -63,7 +63,8 @@ public final class HtmlPage {
                                         () -> "nothing fills the place " + place.group())));
     }
 
-    private static String embedded(String json) {
+    /// Returns the data with its secrets masked, in a form that cannot end its element.
+    public static String embedded(String json) {
         String text = Secrets.KNOWN.maskedJson(json);
         StringBuilder safe = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {

@@ -3,12 +3,14 @@ package dev.ordeal.results.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLEncoder;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The secrets that are masked wherever they appear, in any of their usual spellings. Not thread-safe.
 final class KnownValues {
@@ -34,7 +36,8 @@ final class KnownValues {
     /// Returns whether it is new.
     boolean add(String value) {
         boolean isNew = false;
-        for (String spelling : spellings(value)) {
+        for (String spelling :
+                Stream.concat(spellings(value).stream(), SecretRemnants.of(value)).toList()) {
             if (Math.min(value.length(), spelling.length()) >= MIN_DISTINCTIVE) {
                 firstCharacters.set(spelling.charAt(0));
                 isNew |=
@@ -65,15 +68,31 @@ final class KnownValues {
                 Unescaped.bytesOf(value.replaceAll("[\\x{10000}-\\x{10ffff}]", "??")));
     }
 
-    String masked(String text) {
-        if (byPrefix.isEmpty()) {
-            return text;
+    /// Returns the secrets in a text, as they are spelled there.
+    List<String> findIn(String text) {
+        BitSet secret = findInAnySpelling(text);
+        List<String> found = new ArrayList<>();
+        for (int at = secret.nextSetBit(0), end; at >= 0; at = secret.nextSetBit(end)) {
+            end = secret.nextClearBit(at);
+            found.add(text.substring(at, end));
         }
+        return found;
+    }
+
+    private BitSet findInAnySpelling(String text) {
         BitSet secret = find(text, CUT);
         if (Unescaped.mayHaveEscapes(text)) {
             Unescaped unescaped = new Unescaped(text);
             unescaped.markOriginal(find(unescaped.text(), Unescaped.bytesOf(CUT)), secret);
         }
+        return secret;
+    }
+
+    String masked(String text) {
+        if (byPrefix.isEmpty()) {
+            return text;
+        }
+        BitSet secret = findInAnySpelling(text);
         StringBuilder masked = new StringBuilder();
         int copied = 0;
         for (int at = secret.nextSetBit(0); at >= 0; at = secret.nextSetBit(copied)) {

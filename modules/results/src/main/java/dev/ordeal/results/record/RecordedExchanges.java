@@ -2,6 +2,7 @@ package dev.ordeal.results.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.results.migration.RecordMigration;
@@ -12,7 +13,9 @@ import dev.ordeal.results.record.RecordedExchange.Step;
 import dev.ordeal.results.record.RecordedExchange.Steps;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,8 +81,12 @@ public record RecordedExchanges(List<RecordedExchange> all, long leftOut) {
                     line = in.readLine()) {
                 found.add(StoredJson.JSON.readTree(line));
             }
+        } catch (NoSuchFileException | JsonProcessingException | CharacterCodingException e) {
+            // Only runs in virtual time have the file, and that of a killed run may end in a cut
+            // line.
         } catch (IOException e) {
-            // Only runs in virtual time have the file.
+            throw new RecordException(
+                    "cannot read " + directory.requests() + " (" + RunDirectory.reason(e) + ")", e);
         }
         return found.stream().filter(line -> line.has(field)).toList();
     }

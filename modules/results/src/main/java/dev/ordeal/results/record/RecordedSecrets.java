@@ -4,14 +4,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
-import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.checker.io.SecretSink;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The secrets that a run has sent, printed or kept, as `nodes/secrets.jsonl` lists them: one JSON string in each line. The file takes them
 /// from a simulation to the process that reports on it, and to whoever writes the reports again later.
@@ -20,6 +28,15 @@ public final class RecordedSecrets {
 
     /// Bounds the memory of a long run against a server that sets a new cookie in each response.
     private static final int MAX_PER_RUN = 50_000;
+
+    /// Bounds the memory of a long search. The secrets that all tries share come with the first ones, and later ones are only tokens
+    /// that a simulated server has drawn.
+    private static final int MAX_FOR_TRIES = 10_000;
+
+    private static final ObjectReader LINE =
+            StoredJson.JSON
+                    .readerFor(String.class)
+                    .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private RecordedSecrets() {}
 
@@ -52,18 +69,51 @@ public final class RecordedSecrets {
         }
     }
 
+    /// Adds secrets to the list in a folder, unless it has them.
+    public static void addAll(Path folder, Collection<String> secrets) {
+        Set<String> listed = new HashSet<>(read(folder));
+        secrets.stream().filter(listed::add).forEach(secret -> append(folder, secret));
+    }
+
     /// Adds the secrets of a run to [Secrets#KNOWN].
     ///
     /// @param nodes the directory of the run's nodes
+    /// @throws RecordException if the list cannot be read, because reports would then show its secrets
     public static void register(Path nodes) {
-        try (MappingIterator<String> secrets =
-                StoredJson.JSON.readerFor(String.class).readValues(nodes.resolve(FILE).toFile())) {
-            while (secrets.hasNextValue()) {
-                Secrets.KNOWN.add(secrets.nextValue());
-            }
+        read(nodes).forEach(Secrets.KNOWN::add);
+    }
+
+    /// Adds the secrets of a try that leaves no record. They may still be in the log lines that its search quotes.
+    public static void registerThoseOfTry(Path nodes) {
+        if (Secrets.KNOWN.size() < MAX_FOR_TRIES) {
+            register(nodes);
+        }
+    }
+
+    private static List<String> read(Path folder) {
+        Path file = folder.resolve(FILE);
+        try {
+            return new String(Files.readAllBytes(file), UTF_8)
+                    .lines()
+                    .flatMap(RecordedSecrets::parseLine)
+                    .toList();
+        } catch (NoSuchFileException withoutSecrets) {
+            return List.of();
         } catch (IOException e) {
-            // A run without secrets has no file, and a killed one may lack the end of its last
-            // line.
+            throw new RecordException(
+                    "cannot read %s (%s), so the secrets that it lists cannot be masked"
+                            .formatted(file, RunDirectory.reason(e)),
+                    e);
+        }
+    }
+
+    /// Returns the secret of a line. A kill or a full disk may have cut the line, and the next one may follow without a line break,
+    /// so each piece of a damaged line counts as a secret.
+    private static Stream<String> parseLine(String line) {
+        try {
+            return Stream.ofNullable(LINE.readValue(line));
+        } catch (JsonProcessingException damaged) {
+            return Stream.of(line.split("\"")).filter(piece -> !piece.isBlank());
         }
     }
 }

@@ -35,18 +35,19 @@ public record RunDirectory(Path path) {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
 
-    /// Creates the folder of a new run. `results/latest` points at it only after [#publish()].
+    /// Creates the [private][PrivateFolders] folder of a new run. `results/latest` points at it only after [#publish()].
     ///
     /// @throws RecordException if the results folder cannot be written to
     public static RunDirectory create(Path results, LocalDateTime startedAt, String name) {
         Path runs = results.resolve("runs");
         String stem = STAMP.format(startedAt) + "-" + name;
         try {
+            PrivateFolders.createResults(results);
             Files.createDirectories(runs);
             for (int attempt = lastNumber(runs, stem) + 1; ; attempt++) {
                 Path path = runs.resolve(attempt == 1 ? stem : stem + "-" + attempt);
                 try {
-                    Files.createDirectory(path);
+                    PrivateFolders.create(Files.createDirectory(path));
                     Files.createDirectory(path.resolve("nodes"));
                     return new RunDirectory(path);
                 } catch (FileAlreadyExistsException taken) {

@@ -13,13 +13,7 @@ import static dev.ordeal.results.record.CredentialPlaces.TRAFFIC_HINTS;
 import static dev.ordeal.results.record.KnownValues.MIN_DISTINCTIVE;
 import static dev.ordeal.results.record.KnownValues.MIN_UNMISTAKABLE;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.ordeal.checker.io.SecretSink;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -276,16 +270,14 @@ public final class Secrets implements SecretSink {
         return values.isEmpty();
     }
 
-    /// A copy that also knows each value in another form.
-    public synchronized Secrets withVariants(UnaryOperator<String> variant) {
-        Secrets copy = new Secrets();
-        copy.publicNames.addAll(publicNames);
-        declared.forEach(copy::declare);
-        for (String value : values) {
-            copy.add(value);
-            copy.add(variant.apply(value));
-        }
-        return copy;
+    /// The number of secrets that it knows.
+    synchronized int size() {
+        return values.size();
+    }
+
+    /// Returns the known secrets in a text, as they are spelled there.
+    public synchronized List<String> findIn(String text) {
+        return distinctive.findIn(text);
     }
 
     /// Adds what a text itself calls a password or token.
@@ -365,20 +357,7 @@ public final class Secrets implements SecretSink {
 
     /// Masks each string of a JSON text.
     public String maskedJson(String json) {
-        StringWriter masked = new StringWriter();
-        try (JsonParser in = StoredJson.JSON.createParser(json);
-                JsonGenerator out = StoredJson.JSON.createGenerator(masked)) {
-            while (in.nextToken() != null) {
-                if (in.hasToken(JsonToken.VALUE_STRING)) {
-                    out.writeString(masked(in.getText()));
-                } else {
-                    out.copyCurrentEvent(in);
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return masked.toString();
+        return JsonStrings.replace(json, this::masked);
     }
 
     private synchronized String replaceInPlaces(String text, UnaryOperator<String> replacement) {

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.Bound;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
@@ -130,7 +131,7 @@ public final class Journal implements AutoCloseable {
         Journal journal = new Journal(directory, spec);
         try {
             for (Path old : Folders.list(directory)) {
-                if (!old.endsWith(LOCK)) {
+                if (!old.endsWith(LOCK) && !old.endsWith(PrivateFolders.GIT_IGNORE)) {
                     Folders.delete(old);
                 }
             }
@@ -201,7 +202,7 @@ public final class Journal implements AutoCloseable {
         try {
             FileChannel channel =
                     FileChannel.open(
-                            Files.createDirectories(directory).resolve(LOCK),
+                            PrivateFolders.create(directory).resolve(LOCK),
                             StandardOpenOption.CREATE,
                             StandardOpenOption.WRITE);
             if (channel.tryLock() != null) {

@@ -1,6 +1,7 @@
 package dev.ordeal.search.guided;
 
 import dev.ordeal.checker.Bound;
+import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.application.Measurements;
@@ -40,6 +41,7 @@ public final class MergedSearch {
     /// Its page replaces that of an earlier merge with this title.
     public MergedSearch(String title, Path results) {
         directory = results.resolve("searches").resolve(title + "-merged");
+        PrivateFolders.createIn(results, directory);
         page = SearchPageWriter.blank(directory, results);
     }
 
@@ -80,7 +82,6 @@ public final class MergedSearch {
         }
         Path copy = directory.resolve("shard-" + number + "-" + plan.getFileName());
         try {
-            Files.createDirectories(directory);
             Files.copy(plan, copy, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw RunDirectory.unwritable(directory, e);

@@ -3,11 +3,7 @@ package dev.ordeal.search.regression;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.search.triage.BugId;
-import dev.ordeal.search.triage.Symptoms;
 import dev.ordeal.workloads.plan.Scenario;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Keeps passwords and tokens out of a regression file. They can only get there through what programs print: a crash message, or a log line
 /// for which a strike waits.
@@ -15,20 +11,7 @@ final class MaskedRegression {
     private MaskedRegression() {}
 
     static BugId masked(BugId bug) {
-        return bug.withSymptom(masked(bug.symptom()));
-    }
-
-    /// Crash messages and events have their numbers replaced, also those in a secret.
-    static String masked(String text) {
-        return Secrets.KNOWN.withVariants(Symptoms::withoutNumbers).masked(text);
-    }
-
-    /// Whether a text is the masked one, with any secrets.
-    static boolean matches(String masked, String text) {
-        return text.matches(
-                Stream.of(masked.split(Pattern.quote(Secrets.MASK), -1))
-                        .map(Pattern::quote)
-                        .collect(Collectors.joining(".+")));
+        return bug.withSymptom(Secrets.KNOWN.masked(bug.symptom()));
     }
 
     /// These parts of a plan do not work if they are masked.
@@ -51,6 +34,6 @@ final class MaskedRegression {
     }
 
     private static boolean hasSecret(String text) {
-        return !masked(text).equals(text);
+        return !Secrets.KNOWN.masked(text).equals(text);
     }
 }

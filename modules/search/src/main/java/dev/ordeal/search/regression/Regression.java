@@ -101,12 +101,7 @@ public record Regression(
         if (expected == null) {
             return BugId.first(plan, judgement);
         }
-        return expected.isIn(judgement)
-                ? Optional.of(expected)
-                : expected.symptomsIn(judgement)
-                        .filter(symptom -> MaskedRegression.matches(expected.symptom(), symptom))
-                        .findFirst()
-                        .map(expected::withSymptom);
+        return expected.findIn(judgement);
     }
 
     /// Whether a try has tested the check that found the bug, or all checks if none is expected.

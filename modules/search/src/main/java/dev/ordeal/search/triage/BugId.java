@@ -5,6 +5,7 @@ import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.search.triage.migration.BugIdMigration;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
@@ -13,6 +14,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The identity of a bug. Grouping, shrinking, nights and `bisect` all use this one. When in doubt, two findings are two bugs.
@@ -127,6 +130,24 @@ public record BugId(
     /// Whether a run has this symptom, possibly among others.
     public boolean isIn(Judgement judgement) {
         return symptomsIn(judgement).anyMatch(symptom::equals);
+    }
+
+    /// Returns this bug if a run has its symptom. If a secret in the stored symptom is masked, the result has the symptom of the run.
+    public Optional<BugId> findIn(Judgement judgement) {
+        return isIn(judgement)
+                ? Optional.of(this)
+                : symptomsIn(judgement)
+                        .filter(this::isMaskedFormOf)
+                        .findFirst()
+                        .map(this::withSymptom);
+    }
+
+    /// Whether the symptom of this bug is the other one with some secrets masked.
+    public boolean isMaskedFormOf(String other) {
+        return other.matches(
+                Stream.of(symptom.split(Pattern.quote(Secrets.MASK), -1))
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining(".+")));
     }
 
     /// All names of what the check of this bug has found in a run, with their aliases.

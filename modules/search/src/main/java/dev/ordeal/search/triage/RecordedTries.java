@@ -1,6 +1,7 @@
 package dev.ordeal.search.triage;
 
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.search.Search;
@@ -14,7 +15,6 @@ import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +54,7 @@ final class RecordedTries implements ChanceShrinker.Tries, AutoCloseable {
         this.deadlineNanos = System.nanoTime() + within.toNanos();
         this.listener = listener;
         try {
-            this.folder = Files.createTempDirectory(Files.createDirectories(results), "shrinking-");
+            this.folder = PrivateFolders.createTemporary(results, "shrinking-");
         } catch (IOException e) {
             throw RunDirectory.unwritable(results, e);
         }
@@ -135,7 +135,7 @@ final class RecordedTries implements ChanceShrinker.Tries, AutoCloseable {
         }
         RunDirectory directory = amongResults(kept.directory());
         try {
-            Folders.move(kept.directory().path(), directory.path());
+            Folders.move(kept.directory().path(), PrivateFolders.create(directory.path()));
         } catch (IOException e) {
             throw RunDirectory.unwritable(results, e);
         }

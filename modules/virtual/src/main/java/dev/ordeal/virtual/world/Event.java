@@ -39,6 +39,8 @@ public record Event(
     /// The decoded kind of TLS application data that a watched program sends to an outside service.
     public static final String ENCRYPTED_CALL = CALL + " outside over TLS";
 
+    private static final String MASK = "***";
+
     public Event(long nanos, String machine, String kind, String line) {
         this(nanos, machine, kind, line, "", "", "", false, null);
     }
@@ -62,12 +64,18 @@ public record Event(
         return isFromClient && kind.startsWith(SEND + " ") && access != null && access.mayWrite();
     }
 
-    /// Whether one of its kinds is this name. A name that ends with ` *` stands for all that begin alike.
+    /// Whether one of its kinds is this name. A name that ends with ` *` stands for all that begin alike, and `***`, which
+    /// masks a secret in a published plan, stands for any text.
     public boolean isNamed(String name) {
         return matches(name, kind) || matches(name, decoded) || matches(name, group);
     }
 
     private static boolean matches(String name, String kind) {
+        int mask = name.indexOf(MASK);
+        if (mask >= 0) {
+            String end = name.substring(name.lastIndexOf(MASK) + MASK.length());
+            return kind.regionMatches(0, name, 0, mask) && kind.endsWith(end);
+        }
         return name.endsWith(" *")
                 ? kind.regionMatches(0, name, 0, name.length() - 1)
                 : kind.equals(name);

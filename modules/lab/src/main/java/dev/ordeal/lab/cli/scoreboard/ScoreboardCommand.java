@@ -17,6 +17,7 @@ import dev.ordeal.lab.scoreboard.Row;
 import dev.ordeal.lab.scoreboard.Scoreboard;
 import dev.ordeal.lab.scoreboard.SimulatedHunt;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
+import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -179,7 +180,8 @@ public final class ScoreboardCommand implements Callable<Integer>, BugSearch.Com
                         .format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT));
         try {
             return Files.createFile(
-                    Files.createDirectories(results.resolve("scoreboards"))
+                    Files.createDirectories(
+                                    PrivateFolders.createResults(results).resolve("scoreboards"))
                             .resolve(now + "-" + cluster + ".json"));
         } catch (IOException e) {
             throw RunDirectory.unwritable(results, e);
