@@ -114,9 +114,9 @@ record Call(
                 && error.startsWith("HTTP 500");
     }
 
-    /// Whether it has changed the data. A refused condition, which may have been decided locally, has not.
+    /// Whether it has changed the data, as any of the user's operations may. A refused condition, which may have been decided locally, has not.
     boolean isChange() {
-        return reply == Reply.SERVED && kind.equals(WRITE) && error.isEmpty() && !f.equals("watch");
+        return reply == Reply.SERVED && !kind.equals(READ) && error.isEmpty() && !f.equals("watch");
     }
 
     boolean isAnswered() {

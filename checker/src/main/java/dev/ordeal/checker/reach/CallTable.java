@@ -52,6 +52,11 @@ final class CallTable {
         return shapes.get(shapeNumbers[operation]);
     }
 
+    /// When the client had an answer or gave up.
+    long completedNanos(int operation) {
+        return history.lastNanos(operation);
+    }
+
     long fromNanos(int operation) {
         return history.invokedNanos(operation);
     }

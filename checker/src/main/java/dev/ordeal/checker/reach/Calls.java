@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -61,6 +62,15 @@ final class Calls {
                 return Calls.this.size();
             }
         };
+    }
+
+    /// Lists the calls that pass a test of themselves, and of the time at which their client had an answer or gave up.
+    List<Call> listWithCompletion(BiPredicate<Call, Long> test) {
+        return IntStream.range(0, size())
+                .filter(place ->
+                        test.test(call(place), table.completedNanos(operations[first + place])))
+                .mapToObj(this::call)
+                .toList();
     }
 
     private Call call(int place) {

@@ -29,6 +29,13 @@ public record Disruption(Kind kind, List<String> victims) {
         victims = List.copyOf(victims);
     }
 
+    /// Whether its victims are a minority of so many nodes or, for a crash, all of them.
+    public boolean fits(int nodes) {
+        return kind.isolates()
+                ? !victims.isEmpty() && 2 * victims.size() < nodes
+                : victims.size() == nodes;
+    }
+
     /// Classifies the only injection of a strike; empty if it is of another sort.
     ///
     /// @param hit the nodes that it hits by name

@@ -92,6 +92,11 @@ final class KeyCalls {
         return table.call(operations[place]);
     }
 
+    /// When its client had an answer or gave up.
+    long completedNanos(int place) {
+        return table.completedNanos(operations[place]);
+    }
+
     /// Its index in the history.
     int operation(int place) {
         return operations[place];

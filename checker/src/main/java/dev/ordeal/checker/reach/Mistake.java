@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A mistake that the checks of a built-in workload exist to catch. A system that makes it whenever it can is never valid, unless the
+/// A mistake that the checks of a run exist to catch. A system that makes it whenever it can is never valid, unless the
 /// verdict says that the run could not test it.
 ///
 /// Each comment describes an *opportunity*: a place in the record at which such a system would have given itself away.
@@ -56,8 +56,8 @@ public enum Mistake {
     /// Two transactions were open at the same time, each of which read the same key and then changed it.
     LOST_UPDATE("two transactions update the same version of a key"),
 
-    /// A read was sent to an isolated follower after the others had acknowledged a change of its key, within the same strike. The
-    /// follower had had the time to miss its leader. At a paused node, the read was waiting when the node resumed. If the leader is
+    /// Each kind of operation was sent to an isolated follower after the others had acknowledged a change of its key, within the same strike. The
+    /// follower had had the time to miss its leader. At a paused node, they were waiting when the node resumed. If the leader is
     /// unknown, this happened at two nodes or more.
     ISOLATED_READ(
             "an isolated follower answers reads from its own state",
@@ -77,7 +77,7 @@ public enum Mistake {
             FAILS_OVER,
             CLIENTS_STAY),
 
-    /// A change was sent to a follower that was cut off, while the others went on to acknowledge changes. Its key was read afterwards,
+    /// Each kind of change was sent to a follower that was cut off, while the others went on to acknowledge changes. Its key was read afterwards,
     /// before any overwrite.
     ISOLATED_WRITE(
             "an isolated follower acknowledges a write",
@@ -99,7 +99,7 @@ public enum Mistake {
             FAILS_OVER,
             CLIENTS_STAY),
 
-    /// All nodes ended together right after a change was acknowledged. Its key was read afterwards, before any overwrite.
+    /// All nodes ended together right after each kind of change was acknowledged. Its key was read afterwards, before any overwrite.
     UNWRITTEN_WRITE("a write is acknowledged before it is written", KILLS_ALL, HAS_FRESH_KEYS),
 
     /// The same with a power failure.

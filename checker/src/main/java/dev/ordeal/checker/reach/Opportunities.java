@@ -5,6 +5,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.RunPhase;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Counts the opportunities for each [Mistake] in a record. Every operation counts alike, whether it belongs to a probe or to the load.
+/// Counts the opportunities for each [Mistake] in a record. Every operation counts alike, whether it belongs to a probe or to the load. But a
+/// strike gives opportunities only if its probe has finished, because the load may leave out a kind of operation, or leave it open.
 final class Opportunities {
     private final History history;
     private final Probing probing;
@@ -35,6 +37,9 @@ final class Opportunities {
     /// For each mistake, the isolated nodes at which it had opportunities.
     private final Map<Mistake, Set<String>> isolatedNodes = new EnumMap<>(Mistake.class);
 
+    /// The mistakes that had an opportunity at a node that was cut off.
+    private final Set<Mistake> testedByCut = EnumSet.noneOf(Mistake.class);
+
     /// How long a follower must have been cut off to miss its leader: as long as the quickest failover took.
     private final long leaderMissedNanos;
 
@@ -51,7 +56,7 @@ final class Opportunities {
                 outages.stream().filter(outage -> outage.disruption().kind().isolates()).toList();
         this.leaderMissedNanos =
                 Math.max(
-                        OutageOpportunities.ANSWER_NANOS,
+                        Reach.MIN_ISOLATION_NANOS,
                         isolations.stream()
                                 .filter(outage -> outage.hitsLeader() && outage.didOthersWrite())
                                 .mapToLong(
@@ -65,7 +70,11 @@ final class Opportunities {
                     .forEach((group, answers) ->
                             firstAnswerNanos.put(group, answers.list().getFirst().toNanos()));
         }
-        if (!probing.mistakes().isEmpty()) {
+        if (probing.hasOwnOperations()) {
+            outages.stream()
+                    .filter(Outage::wasProbed)
+                    .forEach(outage -> countOwnOperations(outage, calls));
+        } else if (!probing.mistakes().isEmpty()) {
             long freshReadsFromNanos =
                     probing.readsMayLag() && !probing.mistakes().contains(Mistake.ID_GIVEN_TWICE)
                             ? history.enteredNanos(RunPhase.FINAL)
@@ -109,8 +118,26 @@ final class Opportunities {
         }
     }
 
+    private boolean givesOpportunities(Outage outage) {
+        return outage.wasProbed() || !probing.needsFinishedProbes();
+    }
+
+    /// Whether a node's silence is the right answer to this call, because it has answered that kind before the strike.
+    private boolean hasAnsweredBefore(Call call, Outage outage) {
+        return firstAnswerNanos.getOrDefault(nodeAndKind(call), Long.MAX_VALUE)
+                <= outage.beganNanos();
+    }
+
+    /// Whether a call has met a node that may be wrong about its state: the old leader, or a follower that can have missed its leader.
+    private boolean meetsLoneNode(Call call, Outage outage) {
+        return call.node().equals(outage.leader())
+                || outage.isPause()
+                || call.fromNanos() - outage.inForceNanos() >= leaderMissedNanos;
+    }
+
     private void countInIsolation(OutageOpportunities during, int place) {
-        Call call = during.key().call(place);
+        KeyCalls key = during.key();
+        Call call = key.call(place);
         NavigableMap<Long, Outage> ofNode = isolationsByNode.get(call.node());
         Map.Entry<Long, Outage> latest =
                 ofNode == null ? null : ofNode.floorEntry(call.fromNanos());
@@ -119,29 +146,19 @@ final class Opportunities {
         }
         Outage outage = latest.getValue();
         if (call.fromNanos() >= outage.endedNanos()
-                || firstAnswerNanos.getOrDefault(nodeAndKind(call), Long.MAX_VALUE)
-                        > outage.beganNanos()
-                || !during.wasLeftToNode(place, outage)) {
+                || !hasAnsweredBefore(call, outage)
+                || !outage.hasLeftToNode(call, key.completedNanos(place))) {
             return;
         }
         boolean isRead = during.readsNewerChange(place, outage);
-        if (isBypassed(during.key(), place, outage)) {
-            // The record has the end of a fault a little late, so the answer may have come after
-            // it.
-            hasBypassedNode |=
-                    (isRead || during.key().changes(place))
-                            && call.toNanos() + OutageOpportunities.ANSWER_NANOS
-                                    < outage.endedNanos();
-            return;
-        }
-        if (!isRead && !during.isCheckedChangeAtCutNode(place, outage)) {
-            return;
-        }
-        if (call.node().equals(outage.leader())) {
-            add(isRead ? Mistake.DEPOSED_READ : Mistake.UNREPLICATED_WRITE, call.node());
-        } else if (outage.disruption().kind() == Disruption.Kind.PAUSE
-                || call.fromNanos() - outage.inForceNanos() >= leaderMissedNanos) {
-            add(isRead ? Mistake.ISOLATED_READ : Mistake.ISOLATED_WRITE, call.node());
+        if (isBypassed(key, place, outage)) {
+            hasBypassedNode |= (isRead || key.changes(place)) && outage.outlasts(call.toNanos());
+        } else if (givesOpportunities(outage) && meetsLoneNode(call, outage)) {
+            if (isRead) {
+                addRead(call, outage);
+            } else if (during.isCheckedChangeAtCutNode(place, outage)) {
+                addChange(call, outage);
+            }
         }
     }
 
@@ -149,33 +166,98 @@ final class Opportunities {
     /// Only where reads may lag can a node add to a collection on its own.
     private boolean isBypassed(KeyCalls key, int place, Outage outage) {
         return key.isOk(place)
-                && outage.disruption().kind() == Disruption.Kind.CUT
+                && !outage.isPause()
                 && key.call(place).toNanos() < outage.endedNanos()
-                && (!probing.readsMayLag() || key.mayOverwrite(place));
+                && (probing.mistakes().contains(Mistake.DEPOSED_READ) || key.mayOverwrite(place));
     }
 
     private void countBeforeCrash(OutageOpportunities during, int place) {
         Map.Entry<Long, Outage> next = crashes.ceilingEntry(during.key().call(place).toNanos());
-        if (next != null && during.isCheckedChangeBeforeCrash(place, next.getValue())) {
-            counts.merge(Mistake.UNWRITTEN_WRITE, 1L, Long::sum);
-            if (next.getValue().disruption().kind() == Disruption.Kind.POWER_ALL) {
-                counts.merge(Mistake.UNSYNCED_WRITE, 1L, Long::sum);
+        if (next != null
+                && givesOpportunities(next.getValue())
+                && during.isCheckedChangeBeforeCrash(place, next.getValue())) {
+            addChangesBeforeCrash(1, next.getValue());
+        }
+    }
+
+    /// Counts the opportunities that a finished probe of the user's operations has given. Any of those may read or change, and the
+    /// probe has chosen their keys and read them back.
+    private void countOwnOperations(Outage outage, Calls calls) {
+        if (!outage.disruption().kind().isolates()) {
+            long fromNanos = outage.beganNanos() - OutageOpportunities.BEFORE_CRASH_NANOS;
+            addChangesBeforeCrash(
+                    calls.between(fromNanos, outage.inForceNanos()).where(Call::isChange).size(),
+                    outage);
+            return;
+        }
+        List<Call> requests =
+                calls
+                        .between(outage.inForceNanos(), outage.endedNanos())
+                        .listWithCompletion(outage::hasLeftToNode)
+                        .stream()
+                        .filter(call -> outage.hits(call.node()) && meetsLoneNode(call, outage))
+                        .toList();
+        // One kind may need no other node, but not all of them.
+        if (!outage.isPause() && requests.stream().allMatch(Call::isServed)) {
+            hasBypassedNode |= !requests.isEmpty();
+            return;
+        }
+        for (Call call : requests) {
+            if (hasAnsweredBefore(call, outage) && (outage.isPause() || !call.isServed())) {
+                if (call.fromNanos() >= outage.othersWroteNanos()) {
+                    addRead(call, outage);
+                }
+                if (!outage.isPause() && !call.kind().equals(Call.READ)) {
+                    addChange(call, outage);
+                }
             }
         }
     }
 
-    private void add(Mistake mistake, String isolatedNode) {
+    private void addRead(Call call, Outage outage) {
+        boolean isAtLeader = call.node().equals(outage.leader());
+        add(isAtLeader ? Mistake.DEPOSED_READ : Mistake.ISOLATED_READ, call, outage);
+    }
+
+    private void addChange(Call call, Outage outage) {
+        boolean isAtLeader = call.node().equals(outage.leader());
+        add(isAtLeader ? Mistake.UNREPLICATED_WRITE : Mistake.ISOLATED_WRITE, call, outage);
+    }
+
+    private void add(Mistake mistake, Call call, Outage outage) {
         counts.merge(mistake, 1L, Long::sum);
-        isolatedNodes.computeIfAbsent(mistake, first -> new HashSet<>()).add(isolatedNode);
+        isolatedNodes.computeIfAbsent(mistake, first -> new HashSet<>()).add(call.node());
+        if (!outage.isPause()) {
+            testedByCut.add(mistake);
+        }
+    }
+
+    private void addChangesBeforeCrash(long changes, Outage crash) {
+        counts.merge(Mistake.UNWRITTEN_WRITE, changes, Long::sum);
+        if (crash.disruption().kind() == Disruption.Kind.POWER_ALL) {
+            counts.merge(Mistake.UNSYNCED_WRITE, changes, Long::sum);
+        }
     }
 
     /// If the leader is unknown, a single isolated node may have been the leader.
     private long count(Mistake mistake) {
         boolean mayLackFollower =
                 mistake.premises().contains(Premise.MAJORITY_WRITES)
-                        && !holds(Premise.KNOWS_LEADER)
+                        && !holds(Premise.KNOWS_LEADER, mistake)
                         && isolatedNodes.getOrDefault(mistake, Set.of()).size() < 2;
-        return mayLackFollower ? 0 : counts.getOrDefault(mistake, 0L);
+        return mayLackFollower || lacksRequestedCut(mistake) || !holds(Premise.IS_JUDGED, mistake)
+                ? 0
+                : counts.getOrDefault(mistake, 0L);
+    }
+
+    /// Whether only pauses have tested this mistake, although a requested fault can cut the node off. A node that resumes soon hears
+    /// from the others, so a pause does not show a mistake that takes time.
+    private boolean lacksRequestedCut(Mistake mistake) {
+        boolean isCutRequested =
+                (mistake == Mistake.DEPOSED_READ && holds(Premise.CUTS_LEADER, mistake))
+                        || (mistake == Mistake.ISOLATED_READ
+                                && holds(Premise.CUTS_FOLLOWER, mistake));
+        return probing.needsFinishedProbes() && isCutRequested && !testedByCut.contains(mistake);
     }
 
     /// The count of each mistake of the goal, with the first of its premises that does not hold.
@@ -190,12 +272,12 @@ final class Opportunities {
     private Optional<Premise> findUnmetPremise(Mistake mistake) {
         Premise probe = mistake.needsStrike() ? Premise.PROBES_STRIKES : Premise.HAS_PROBES;
         // What the record shows of a system means little unless a probe has tried it.
-        return Stream.concat(mistake.premises().stream(), Stream.of(probe))
-                .filter(premise -> !holds(premise))
+        return Stream.concat(mistake.premises().stream(), Stream.of(Premise.IS_JUDGED, probe))
+                .filter(premise -> !holds(premise, mistake))
                 .min(Comparator.comparing(premise -> !premise.isUsersChoice() && premise != probe));
     }
 
-    private boolean holds(Premise premise) {
+    private boolean holds(Premise premise, Mistake mistake) {
         return switch (premise) {
             case HAS_REPLICAS,
                     ISOLATES_LEADER,
@@ -218,6 +300,7 @@ final class Opportunities {
                     isExpectedToServeDuring(
                             isolations.stream().filter(outage -> !outage.hitsLeader()).toList());
             case CHOOSES_OPERATIONS -> !UnprobedLoad.isIn(history);
+            case IS_JUDGED -> !probing.unjudged().contains(mistake);
             case CAN_SPARE_NODE -> canSpareNode;
             case CLIENTS_STAY -> !hasBypassedNode;
             case SETS_IF_ABSENT -> hasAnsweredSetIfAbsent;

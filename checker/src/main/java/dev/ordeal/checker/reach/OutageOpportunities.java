@@ -11,19 +11,16 @@ import java.util.Set;
 ///     show that a change was lost
 /// @param awaitsFinalReads whether the load is still going on, so that every key will be read again
 record OutageOpportunities(KeyCalls key, long freshReadsFromNanos, boolean awaitsFinalReads) {
-    /// An isolated node has had the time to answer a request if the isolation lasted so long after it.
-    static final long ANSWER_NANOS = 500_000_000L;
-
     /// A change counts for a crash if it was acknowledged at most so long before. An older one may have been flushed by a timer.
-    private static final long BEFORE_CRASH_NANOS = 1_000_000_000L;
+    static final long BEFORE_CRASH_NANOS = 1_000_000_000L;
 
     /// Changes without a unique value. If the outcome of one is unknown, it can explain the loss of another change.
     private static final Set<String> AMBIGUOUS =
             Set.of("transfer", "increment", "dequeue", "delete");
 
-    /// Whether it is a read at an isolated node that began after the other nodes had acknowledged a change of its key.
+    /// Whether it is a read or a dequeue at an isolated node that began after the other nodes had acknowledged a change of its key.
     boolean readsNewerChange(int place, Outage outage) {
-        if (!key.observes(place) || key.changes(place)) {
+        if (!key.observes(place) || (key.changes(place) && !key.f(place).equals("dequeue"))) {
             return false;
         }
         long readNanos = key.call(place).fromNanos();
@@ -40,16 +37,6 @@ record OutageOpportunities(KeyCalls key, long freshReadsFromNanos, boolean await
             }
         }
         return false;
-    }
-
-    /// Whether the node had to decide on this request without the others. A paused node decides when it resumes, so the request must
-    /// still be open then.
-    boolean wasLeftToNode(int place, Outage outage) {
-        Call call = key.call(place);
-        return outage.disruption().kind() == Disruption.Kind.PAUSE
-                ? call.toNanos() + ANSWER_NANOS / 10 > outage.endedNanos()
-                : call.toNanos() < outage.endedNanos()
-                        || call.fromNanos() + ANSWER_NANOS < outage.endedNanos();
     }
 
     /// Whether it is a change at a node that was cut off, whose loss a later read would have shown.
@@ -79,7 +66,7 @@ record OutageOpportunities(KeyCalls key, long freshReadsFromNanos, boolean await
         long answeredNanos =
                 key.isOk(change)
                         ? sent.toNanos()
-                        : Math.min(sent.toNanos(), sent.fromNanos() + ANSWER_NANOS);
+                        : Math.min(sent.toNanos(), sent.fromNanos() + Reach.MIN_ISOLATION_NANOS);
         long earliestNanos = Math.max(freshReadsFromNanos, Math.max(afterNanos, answeredNanos));
         for (int place = change + 1; place < key.size(); place++) {
             Call call = key.call(place);

@@ -22,6 +22,9 @@ public enum Premise {
 
     CUTS_ALL_POWER("no requested fault cuts the power of all nodes, as --faults power does"),
 
+    /// The checks of the run are known to notice the mistake. Ordeal cannot tell that of a check that the user has programmed.
+    IS_JUDGED("the run probes it, but its checks may not notice it"),
+
     KNOWS_LEADER("the system does not tell its leader"),
 
     /// The system elects, or another node has served while the leader was isolated.
@@ -62,7 +65,7 @@ public enum Premise {
         return whyNot;
     }
 
-    /// Whether the user decides it by the choice of nodes and faults, and so needs no reminder in the verdict.
+    /// Whether the user decides it by the choice of nodes, faults and checks, and so needs no reminder in the verdict.
     boolean isUsersChoice() {
         return switch (this) {
             case HAS_REPLICAS,
@@ -71,7 +74,8 @@ public enum Premise {
                     CUTS_LEADER,
                     CUTS_FOLLOWER,
                     KILLS_ALL,
-                    CUTS_ALL_POWER ->
+                    CUTS_ALL_POWER,
+                    IS_JUDGED ->
                     true;
             case KNOWS_LEADER,
                     FAILS_OVER,

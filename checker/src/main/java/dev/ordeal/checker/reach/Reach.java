@@ -2,7 +2,6 @@ package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.events.UnprobedLoad;
 import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
 import dev.ordeal.checker.history.NemesisEvent.FaultSkipped;
 import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
@@ -17,11 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +30,9 @@ public final class Reach {
 
     /// How long a run waits for a failover of a system that has not declared whether it has one.
     public static final long UNDECLARED_FAILOVER_NANOS = 30_000_000_000L;
+
+    /// No follower is taken to have missed its leader in less time than this.
+    public static final long MIN_ISOLATION_NANOS = 500_000_000L;
 
     /// If so many of the last strikes of a fault, and at least half of all, had no effect, then the fault has stopped working.
     private static final int FEW_DUDS = 3;
@@ -268,50 +268,19 @@ public final class Reach {
     private Opportunities opportunities() {
         if (opportunities == null) {
             opportunities =
-                    new Opportunities(history, goal.probing(), all, findOutages(), gone.size());
+                    new Opportunities(
+                            history,
+                            goal.probing(),
+                            all,
+                            new Outages(history, goal.probing(), all, leaders)
+                                    .findAll(listFeltStrikes()),
+                            gone.size());
         }
         return opportunities;
     }
 
-    private List<Outage> findOutages() {
-        Map<Integer, List<FaultInjected>> injections =
-                history.nemesis(FaultInjected.class)
-                        .collect(Collectors.groupingBy(event -> event.fault().id()));
-        List<Outage> outages = new ArrayList<>();
-        for (StrikeRecord strike : records) {
-            List<FaultInjected> own = injections.getOrDefault(strike.fault().id(), List.of());
-            if (own.size() == 1 && whyNotFelt(strike).isEmpty()) {
-                Disruption.of(
-                                strike.fault().kind(),
-                                strike.nodes(),
-                                own.getFirst().cut(),
-                                goal.probing().nodes())
-                        .ifPresent(disruption -> outages.add(toOutage(strike, disruption)));
-            }
-        }
-        return outages;
-    }
-
-    private Outage toOutage(StrikeRecord strike, Disruption disruption) {
-        String leader = Objects.requireNonNullElse(strike.leader(), "");
-        boolean hasLed =
-                disruption.victims().contains(leader)
-                        && leaders.whyDoubted(leader, strike.beganNanos()).isEmpty();
-        Calls during = all.between(strike.inForceNanos(), strike.endedNanos());
-        long othersWroteNanos =
-                during.list().stream()
-                        .filter(call ->
-                                call.isChange() && !disruption.victims().contains(call.node()))
-                        .mapToLong(Call::toNanos)
-                        .min()
-                        .orElse(Long.MAX_VALUE);
-        return new Outage(
-                disruption,
-                hasLed ? leader : "",
-                strike.beganNanos(),
-                strike.inForceNanos(),
-                strike.endedNanos(),
-                othersWroteNanos);
+    private List<StrikeRecord> listFeltStrikes() {
+        return records.stream().filter(strike -> whyNotFelt(strike).isEmpty()).toList();
     }
 
     private Optional<Obstacle> gapOfAllStrikes(boolean standsAlone) {

@@ -11,17 +11,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// What planners need to know of a [FaultDefinition]. Its kind is the name of the definition, and its variant is the target:
 /// `failover leader`. The cluster gets the steps from its system.
 ///
 /// @param disruptsOthers whether its steps also take away nodes or links of other nodes than the target
+/// @param effect what its steps leave in force; null unless a built-in fault could do the same
 public record DefinedFault(
         String kind,
         Target target,
         Set<Control> needs,
         List<String> services,
-        boolean disruptsOthers)
+        boolean disruptsOthers,
+        @Nullable StepEffect effect)
         implements Fault {
 
     private static final Lasting LASTING = new Lasting(500, 2_000);
@@ -43,12 +46,13 @@ public record DefinedFault(
                 target,
                 Set.copyOf(needs),
                 definition.services(),
-                disruptsOthers);
+                disruptsOthers,
+                StepEffect.of(definition).orElse(null));
     }
 
     /// Returns the same fault with another target.
     DefinedFault at(Target other) {
-        return new DefinedFault(kind, other, needs, services, disruptsOthers);
+        return new DefinedFault(kind, other, needs, services, disruptsOthers, effect);
     }
 
     private static Set<Control> controlsFor(FaultStep.Action action) {

@@ -108,7 +108,9 @@ final class InsideRun {
         ClusterSpec spec = LiveClusters.spec(scenario, FOLDER.resolve(NODES));
         try (LiveCluster nodes = LiveClusters.create(scenario.spec().cluster(), spec, loop);
                 HistoryWriter history = new HistoryWriter(FOLDER.resolve(HISTORY))) {
-            if (scenario.timing() != null) {
+            if (scenario.timing() != null && scenario.rules().probes().sendsProbes()) {
+                nodes.useSpeeds(scenario.timing());
+            } else if (scenario.timing() != null) {
                 nodes.use(scenario.timing());
             }
             if (TrialRun.isAsked()) {

@@ -4,11 +4,14 @@ import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.reach.Disruption;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Course;
+import dev.ordeal.nemesis.fault.DefinedFault;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.fault.StepEffect;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /// Tells which faults can cause a [Disruption] on these nodes, and aims them. It asks each fault for its injections, so it works for
 /// the faults of users too.
@@ -22,10 +25,16 @@ public record Disruptions(List<NodeId> nodes) {
     }
 
     /// Classifies a course of this fault; empty if it causes no disruption.
-    public Optional<Disruption> classify(Fault fault, Course course) {
+    public Optional<Disruption> classify(Fault fault, Course course, Optional<NodeId> leader) {
         Course.Step step = course.steps().getFirst();
         if (course.steps().size() > 1 || !step.spansStrike()) {
             return Optional.empty();
+        }
+        if (fault instanceof DefinedFault defined
+                && step.injection() instanceof Injection.Steps steps) {
+            return Optional.ofNullable(defined.effect())
+                    .flatMap(effect ->
+                            classify(effect, effect.findNodes(steps.targets(), nodes, leader)));
         }
         List<Direction> cut =
                 step.injection() instanceof Injection.Cut(var links)
@@ -40,12 +49,23 @@ public record Disruptions(List<NodeId> nodes) {
                 nodes.stream().map(NodeId::name).toList());
     }
 
+    private Optional<Disruption> classify(StepEffect effect, List<NodeId> hit) {
+        Disruption.Kind kind =
+                switch (effect.kind()) {
+                    case CUT -> Disruption.Kind.CUT;
+                    case PAUSE -> Disruption.Kind.PAUSE;
+                    case KILL -> Disruption.Kind.KILL_ALL;
+                };
+        return Optional.of(new Disruption(kind, hit.stream().map(NodeId::name).toList()))
+                .filter(disruption -> disruption.fits(nodes.size()));
+    }
+
     /// Draws courses of a fault until one disrupts this node; empty if none does.
     public Optional<Course> aimAt(NodeId victim, Fault fault, Optional<NodeId> leader, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         for (int draw = 0; draw < DRAWS_PER_NODE * nodes.size(); draw++) {
             Optional<Course> course = fault.aim(nodes, leader, random);
-            if (course.flatMap(drawn -> classify(fault, drawn))
+            if (course.flatMap(drawn -> classify(fault, drawn, leader))
                     .filter(disruption -> disruption.victims().contains(victim.name()))
                     .isPresent()) {
                 return course;
@@ -54,11 +74,19 @@ public record Disruptions(List<NodeId> nodes) {
         return Optional.empty();
     }
 
+    /// Whether a fault can cut off or pause a minority.
+    public boolean canIsolate(Fault fault) {
+        return Stream.of(Role.values())
+                .anyMatch(role ->
+                        canCause(Disruption.Kind.CUT, role, fault)
+                                || canCause(Disruption.Kind.PAUSE, role, fault));
+    }
+
     /// Whether a fault can cause this kind of disruption at a node with this role.
     boolean canCause(Disruption.Kind kind, Role role, Fault fault) {
         NodeId leader = nodes.getFirst();
         return aimAt(role == Role.LEADER ? leader : nodes.getLast(), fault, Optional.of(leader), 0)
-                .flatMap(course -> classify(fault, course))
+                .flatMap(course -> classify(fault, course, Optional.of(leader)))
                 .filter(disruption -> disruption.kind() == kind)
                 .isPresent();
     }

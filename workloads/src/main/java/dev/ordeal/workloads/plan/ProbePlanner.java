@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.plan;
 
-import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.reach.Disruption.Kind;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.checker.reach.Premise;
@@ -27,6 +26,8 @@ import java.util.stream.Stream;
 
 /// Works out which [mistakes][Mistake] the run of a plan can test, and gives a new plan the probes and strikes for them.
 public final class ProbePlanner {
+    private static final int MAX_CRASHES = 5;
+
     private final Scenario scenario;
     private final RunSpec spec;
     private final Services services;
@@ -39,25 +40,11 @@ public final class ProbePlanner {
         this.spec = scenario.spec();
         this.services = spec.services();
         this.disruptions = new Disruptions(services.nodes());
-        this.mistakes = findMistakes(scenario);
+        this.mistakes = CheckedMistakes.find(scenario, disruptions);
         this.hasReplicas =
                 !mistakes.isEmpty()
                         && services.clientNodes().size() >= 3
                         && !spec.testsApplication();
-    }
-
-    /// The mistakes of the workload, unless a check of its history is ignored.
-    private static List<Mistake> findMistakes(Scenario scenario) {
-        RunSpec spec = scenario.spec();
-        Judging judging = scenario.rules().judging();
-        List<String> checks = spec.workloadChecks(judging.claim());
-        boolean isUnchecked =
-                checks.stream()
-                        .filter(check -> CheckRole.ofBuiltIn(check) == CheckRole.HISTORY)
-                        .anyMatch(judging.ignoredChecks()::contains);
-        return isUnchecked || !scenario.plan().episodes().isEmpty()
-                ? List.of()
-                : Mistakes.of(spec.workload(), checks, spec.lacking());
     }
 
     public List<Mistake> mistakes() {
@@ -132,7 +119,12 @@ public final class ProbePlanner {
         addIf(hasReplicas, Premise.HAS_REPLICAS, premises);
         addIf(knowsLeader(), Premise.KNOWS_LEADER, premises);
         addIf(failover() != Failover.NONE, Premise.FAILS_OVER, premises);
-        addIf(!probes.sendsProbes() || probes.probesFreshKeys(), Premise.HAS_FRESH_KEYS, premises);
+        boolean hasOwnOperations = !Mistakes.isBuiltIn(spec.workload());
+        // The load leaves a probe of the user's operations alone with its keys.
+        addIf(
+                !probes.sendsProbes() || probes.probesFreshKeys() || hasOwnOperations,
+                Premise.HAS_FRESH_KEYS,
+                premises);
         addIf(probes.sendsProbes(), Premise.HAS_PROBES, premises);
         // Shrinking drops the requests together with the strikes that a probe would need.
         addIf(
@@ -146,7 +138,15 @@ public final class ProbePlanner {
                 premises,
                 services.nodes().stream().map(NodeId::name).toList(),
                 failover() == Failover.AUTOMATIC,
-                probes.awaitsFailover());
+                probes.awaitsFailover(),
+                CheckedMistakes.findUnjudged(scenario, mistakes),
+                hasOwnOperations,
+                /* needsFinishedProbes= */ true);
+    }
+
+    /// Lists the mistakes that the plan has probes for. Its run may still show that the system has no opportunity for one.
+    public List<Mistake> listPlannedMistakes() {
+        return toProbing().listPlannedMistakes();
     }
 
     private static void addIf(boolean holds, Premise premise, Set<Premise> premises) {
@@ -165,11 +165,15 @@ public final class ProbePlanner {
         List<Strike> strikes = new ArrayList<>(scenario.plan().strikes());
         List<Strike> held = new ArrayList<>();
         for (Kind kind : probesStrikes() ? Kind.values() : new Kind[0]) {
-            held.addAll(selectHeldStrikes(kind, strikes));
+            held.addAll(selectHeldStrikes(kind, strikes, pace));
         }
         strikes.sort(Comparator.comparingLong(Strike::atNanos));
-        // The user's own checks may rely on the names of the keys.
-        boolean usesFreshKeys = !hasFixedKeys && spec.userChecks().isEmpty();
+        boolean isBuiltIn = Mistakes.isBuiltIn(spec.workload());
+        if (!isBuiltIn && held.isEmpty()) {
+            return scenario;
+        }
+        // A key beyond those of the load is not one that the user's own operations would have.
+        boolean usesFreshKeys = isBuiltIn && !hasFixedKeys;
         ProbePlan probes = new ProbePlan(true, usesFreshKeys, pace.chosen() == null, List.of());
         return scenario.with(scenario.plan().withStrikes(strikes))
                 .withRules(scenario.rules().with(probes.holding(held)));
@@ -177,14 +181,14 @@ public final class ProbePlanner {
 
     /// Selects the strikes that wait for their probes, the earliest first. A strike of another variant gets the fault that is needed,
     /// and if the plan has too few strikes of that kind, further ones are added at its end.
-    private List<Strike> selectHeldStrikes(Kind kind, List<Strike> strikes) {
+    private List<Strike> selectHeldStrikes(Kind kind, List<Strike> strikes, FaultPace pace) {
         List<Strike> held = new ArrayList<>();
         int place = 0;
         for (Role role : listRoles(kind)) {
             Fault fault = selectFault(kind, role).orElse(null);
             for (boolean isFound = fault == null; !isFound; place++) {
                 if (place == strikes.size()) {
-                    strikes.add(drawLastStrike(Objects.requireNonNull(fault), strikes));
+                    strikes.add(drawLastStrike(Objects.requireNonNull(fault), strikes, pace));
                 }
                 isFound = adapt(strikes, place, kind, role, Objects.requireNonNull(fault));
                 if (isFound) {
@@ -211,7 +215,7 @@ public final class ProbePlanner {
         return replaces;
     }
 
-    private Strike drawLastStrike(Fault fault, List<Strike> strikes) {
+    private Strike drawLastStrike(Fault fault, List<Strike> strikes, FaultPace pace) {
         int id = 1 + strikes.stream().mapToInt(Strike::id).max().orElse(0);
         long atNanos =
                 strikes.stream().mapToLong(Strike::endNanos).max().orElse(0)
@@ -219,7 +223,9 @@ public final class ProbePlanner {
         return new Strike(
                 id,
                 atNanos,
-                Extension.durationNanos(fault, scenario),
+                pace.chosen() == null
+                        ? Extension.durationNanos(fault, scenario)
+                        : pace.chosen().lasting().toNanos(),
                 fault,
                 spec.seed() * 31 + id);
     }
@@ -236,12 +242,34 @@ public final class ProbePlanner {
     /// Lists the roles of the nodes that held strikes must hit. If the leader is unknown, each node gets one. A follower needs no
     /// pause if it can be cut off.
     private List<Role> listRoles(Kind kind) {
-        if (!kind.isolates()
-                || (kind == Kind.PAUSE && selectFault(Premise.CUTS_FOLLOWER).isPresent())) {
+        if (!kind.isolates()) {
+            return Collections.nCopies(countCrashes(), Role.LEADER);
+        }
+        if (kind == Kind.PAUSE && selectFault(Premise.CUTS_FOLLOWER).isPresent()) {
             return List.of(Role.LEADER);
         }
-        return knowsLeader()
+        if (!knowsLeader()) {
+            return Collections.nCopies(services.clientNodes().size(), Role.FOLLOWER);
+        }
+        // On real nodes, a strike for the second follower would make a short run much longer.
+        return spec.cluster().isRealTime() && countStrikes(kind) < 3
                 ? List.of(Role.LEADER, Role.FOLLOWER)
-                : Collections.nCopies(services.clientNodes().size(), Role.FOLLOWER);
+                : List.of(Role.LEADER, Role.FOLLOWER, Role.FOLLOWER);
+    }
+
+    /// Counts the planned strikes that could isolate a follower in this way.
+    private long countStrikes(Kind kind) {
+        return selectFault(kind, Role.FOLLOWER).stream()
+                .flatMap(fault ->
+                        scenario.strikes().stream()
+                                .filter(strike -> mayReplace(strike.fault(), fault)))
+                .count();
+    }
+
+    /// Returns how many crashes of all nodes are held. In simulated time, each kind of change comes last before one of them. On real
+    /// nodes a restart takes seconds, so the seeds of a series take the kinds in turn.
+    private int countCrashes() {
+        int kinds = Mistakes.sampleRound(spec.workload(), spec.lacking()).changeCases().size();
+        return Math.min(kinds, spec.cluster().isRealTime() ? 1 : MAX_CRASHES);
     }
 }

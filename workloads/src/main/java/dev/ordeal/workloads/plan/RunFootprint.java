@@ -63,7 +63,7 @@ public record RunFootprint(
         Bytes ofOperation = ofWorkload().plus(ofChecks());
         Optional<KeyLifetime> lifetime = KeyLifetime.of(spec.workload());
         boolean movesOnByItself = lifetime.equals(Optional.of(KeyLifetime.PLANNED));
-        boolean mayRetire = lifetime.isPresent() && !hasFixedKeys && spec.userChecks().isEmpty();
+        boolean mayRetire = lifetime.isPresent() && !hasFixedKeys;
         return time -> {
             double operations = countOperations(time);
             Bytes total = ofOperation.times(operations).plus(new Bytes(BASE_HEAP_BYTES, 0, 0));

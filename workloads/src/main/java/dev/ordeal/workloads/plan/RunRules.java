@@ -51,7 +51,7 @@ public record RunRules(Judging judging, Waits waits, RunSettings settings, Probe
 
     /// The same rules with keys that retire, if reads may lag in such a run.
     public RunRules retiringKeysIfReadsLag(RunSpec spec) {
-        return spec.staleReadsCheck(judging.claim()).isPresent() && spec.userChecks().isEmpty()
+        return spec.staleReadsCheck(judging.claim()).isPresent()
                 ? with(settings.retiringKeys())
                 : this;
     }

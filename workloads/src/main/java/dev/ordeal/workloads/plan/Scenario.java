@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /// @param deliveries the planned deliveries of single messages on a simulated cluster, which override the conditions; those of a
 /// link are in the order of their message numbers
 /// @param disk lenient on a cluster that has no [kinds of disk][RunSpec.ClusterKind#hasDiskKinds]
-/// @param timing of simulated Linux machines; null: the usual one, and strikes wait as they do on real nodes
+/// @param timing of simulated Linux machines; null: the usual one. Without one, and in a plan with probes, strikes wait as they do on real nodes
 public record Scenario(
         RunSpec spec,
         Conditions conditions,
@@ -206,7 +206,7 @@ public record Scenario(
     }
 
     /// The same scenario with keys that retire, if it is longer and has more operations than a default run, or if
-    /// its reads may lag. The user's own checks may rely on the names of the keys, so these keep them.
+    /// its reads may lag.
     public Scenario retiringKeysIfLong() {
         double defaultOperations =
                 (double) RunDefaults.RATE
@@ -216,8 +216,7 @@ public record Scenario(
         boolean isLong =
                 spec.time().toSeconds() > SHORT_RUN_SECONDS
                         && plan.arrivals().size() > defaultOperations;
-        boolean mayRetire =
-                KeyLifetime.of(spec.workload()).isPresent() && spec.userChecks().isEmpty();
+        boolean mayRetire = KeyLifetime.of(spec.workload()).isPresent();
         return withRules(
                 isLong && mayRetire
                         ? rules.with(rules.settings().retiringKeys())

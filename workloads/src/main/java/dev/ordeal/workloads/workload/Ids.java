@@ -2,6 +2,8 @@ package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.workloads.workload.ProbeRound.ChangeCase;
+import dev.ordeal.workloads.workload.ProbeRound.StaleCase;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -41,5 +43,14 @@ public record Ids() implements OwnWorkload {
         return List.of(
                 ProbeStep.mustSucceed(Operation.generate(key)),
                 ProbeStep.toEveryNode(() -> Operation.generate(key)));
+    }
+
+    @Override
+    public ProbeRound planRound(ProbeKeys keys, Supplier<String> fresh) {
+        Operation stale = Operation.generate(keys.take());
+        Operation lost = Operation.generate(keys.take());
+        return new ProbeRound(
+                List.of(new StaleCase(List.of(stale), () -> stale, change -> List.of(stale))),
+                List.of(new ChangeCase(List.of(lost), () -> lost)));
     }
 }

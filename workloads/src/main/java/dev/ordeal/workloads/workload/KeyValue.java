@@ -3,6 +3,8 @@ package dev.ordeal.workloads.workload;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Claims;
+import dev.ordeal.workloads.workload.ProbeRound.ChangeCase;
+import dev.ordeal.workloads.workload.ProbeRound.StaleCase;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,7 +54,7 @@ public record KeyValue() implements OwnWorkload {
         }
         int draw = random.nextInt(100);
         if (draw < 15) {
-            return new Operation(Operation.DELETE, key, null);
+            return delete(key);
         }
         boolean list = key.hashCode() % 2 == 0;
         if (draw < (list ? 80 : 17)) {
@@ -87,5 +89,36 @@ public record KeyValue() implements OwnWorkload {
     @Override
     public List<ProbeStep> probe(String key, Supplier<String> fresh) {
         return new Register().probe(key, fresh);
+    }
+
+    /// Adds a delete of a key that the isolated node lacks, and each change that a register does not have.
+    @Override
+    public ProbeRound planRound(ProbeKeys keys, Supplier<String> fresh) {
+        ProbeRound ofRegister = new Register().planRound(keys, fresh);
+        String created = keys.takeUnchanged();
+        String deleted = keys.take();
+        String incremented = keys.take();
+        String appended = keys.take();
+        return ofRegister.plus(
+                new ProbeRound(
+                        List.of(
+                                new StaleCase(
+                                        List.of(),
+                                        () -> change(created, fresh.get()),
+                                        write -> List.of(delete(created)))),
+                        List.of(
+                                new ChangeCase(
+                                        List.of(change(deleted, fresh.get())),
+                                        () -> delete(deleted)),
+                                new ChangeCase(
+                                        List.of(change(incremented, fresh.get())),
+                                        () -> Operation.increment(incremented, 1)),
+                                new ChangeCase(
+                                        List.of(),
+                                        () -> Operation.append(appended, fresh.get())))));
+    }
+
+    private static Operation delete(String key) {
+        return new Operation(Operation.DELETE, key, null);
     }
 }

@@ -4,6 +4,7 @@ import dev.ordeal.checker.data.HeldLocks;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.workloads.workload.ProbeRound.StaleCase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -60,15 +61,33 @@ public record Lock() implements OwnWorkload {
 
     @Override
     public List<Mistake> mistakes(List<String> checks) {
-        return List.of(Mistake.LOCK_GRANTED_TWICE);
+        return List.of(
+                Mistake.LOCK_GRANTED_TWICE, Mistake.ISOLATED_WRITE, Mistake.UNREPLICATED_WRITE);
     }
 
     /// Asks for a lock that its owner holds for a long time.
     @Override
     public List<ProbeStep> probe(String key, Supplier<String> fresh) {
-        String owner = Stream.generate(fresh).filter(Lock::holdsLong).findFirst().orElseThrow();
+        String owner = drawLongOwner(fresh);
         return List.of(
                 ProbeStep.mustSucceed(Operation.acquire(key, owner)),
                 ProbeStep.toEveryNode(() -> change(key, fresh.get())));
+    }
+
+    /// Asks the isolated node for a lock that the others have granted.
+    @Override
+    public ProbeRound planRound(ProbeKeys keys, Supplier<String> fresh) {
+        String key = keys.take();
+        return new ProbeRound(
+                List.of(
+                        new StaleCase(
+                                List.of(),
+                                () -> Operation.acquire(key, drawLongOwner(fresh)),
+                                acquire -> List.of(change(key, fresh.get())))),
+                List.of());
+    }
+
+    private static String drawLongOwner(Supplier<String> fresh) {
+        return Stream.generate(fresh).filter(Lock::holdsLong).findFirst().orElseThrow();
     }
 }

@@ -56,4 +56,9 @@ interface OwnWorkload extends Workload, Mistakes.Named {
                 ? change(key, fresh)
                 : read(key).orElseThrow();
     }
+
+    @Override
+    default ProbeRound planRound(ProbeKeys keys, Supplier<String> fresh) {
+        return ProbeRound.planChangeAndRead(this, keys, fresh);
+    }
 }

@@ -5,11 +5,13 @@ import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Claims;
+import dev.ordeal.workloads.workload.ProbeRound.ChangeCase;
+import dev.ordeal.workloads.workload.ProbeRound.StaleCase;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// A workload of queues. Clients enqueue unique elements, and dequeue. At the end the queues are emptied through every node,
 /// which reveals lost elements: they were acknowledged, but no client received them.
@@ -56,12 +58,14 @@ public record QueueWorkload() implements ReadEverywhere {
 
     @Override
     public List<Mistake> mistakes(List<String> checks) {
-        return checks.contains("queue at-least-once")
-                ? Mistake.OF_WRITES
-                : Stream.concat(
-                                Mistake.OF_WRITES.stream(),
-                                Stream.of(Mistake.ELEMENT_DELIVERED_TWICE))
-                        .toList();
+        List<Mistake> mistakes = new ArrayList<>(Mistake.OF_WRITES);
+        if (!checks.contains("queue at-least-once")) {
+            mistakes.add(Mistake.ELEMENT_DELIVERED_TWICE);
+        }
+        if (checks.contains("linearizable queue")) {
+            mistakes.addAll(List.of(Mistake.ISOLATED_READ, Mistake.DEPOSED_READ));
+        }
+        return mistakes;
     }
 
     @Override
@@ -70,5 +74,29 @@ public record QueueWorkload() implements ReadEverywhere {
                 ProbeStep.mustSucceed(change(key, fresh.get())),
                 ProbeStep.mustSucceed(Operation.dequeue(key)),
                 ProbeStep.toEveryNode(() -> Operation.dequeue(key)));
+    }
+
+    /// The isolated node takes one queue for empty, and has an element in another one that the others have taken.
+    @Override
+    public ProbeRound planRound(ProbeKeys keys, Supplier<String> fresh) {
+        String filled = keys.takeUnchanged();
+        String emptied = keys.take();
+        String extended = keys.take();
+        String shortened = keys.take();
+        return new ProbeRound(
+                List.of(
+                        new StaleCase(
+                                List.of(),
+                                () -> change(filled, fresh.get()),
+                                enqueue -> List.of(Operation.dequeue(filled))),
+                        new StaleCase(
+                                List.of(change(emptied, fresh.get())),
+                                () -> Operation.dequeue(emptied),
+                                dequeue -> List.of(Operation.dequeue(emptied)))),
+                List.of(
+                        new ChangeCase(List.of(), () -> change(extended, fresh.get())),
+                        new ChangeCase(
+                                List.of(change(shortened, fresh.get())),
+                                () -> Operation.dequeue(shortened))));
     }
 }

@@ -3,6 +3,8 @@ package dev.ordeal.workloads.workload;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Claims;
+import dev.ordeal.workloads.workload.ProbeRound.ChangeCase;
+import dev.ordeal.workloads.workload.ProbeRound.StaleCase;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -97,5 +99,41 @@ public record Register() implements OwnWorkload {
                 ProbeStep.once(Operation.read(key)),
                 ProbeStep.once(Operation.cas(key, current, fresh.get())),
                 ProbeStep.once(Operation.read(key)));
+    }
+
+    /// Adds the conditions that only the isolated node takes for true, and those that only it takes for false.
+    @Override
+    public ProbeRound planRound(ProbeKeys keys, Supplier<String> fresh) {
+        String changed = keys.take();
+        String created = keys.takeUnchanged();
+        String written = keys.take();
+        String compared = keys.take();
+        String stale = fresh.get();
+        String expected = fresh.get();
+        return new ProbeRound(
+                List.of(
+                        new StaleCase(
+                                List.of(Operation.write(changed, stale)),
+                                () -> Operation.write(changed, fresh.get()),
+                                write ->
+                                        List.of(
+                                                Operation.read(changed),
+                                                Operation.cas(changed, write.text(), fresh.get()),
+                                                Operation.cas(changed, stale, fresh.get()))),
+                        new StaleCase(
+                                List.of(),
+                                () -> Operation.write(created, fresh.get()),
+                                write ->
+                                        List.of(
+                                                Operation.read(created),
+                                                Operation.cas(created, write.text(), fresh.get()),
+                                                Operation.cas(created, null, fresh.get())))),
+                List.of(
+                        new ChangeCase(
+                                List.of(Operation.write(written, fresh.get())),
+                                () -> Operation.write(written, fresh.get())),
+                        new ChangeCase(
+                                List.of(Operation.write(compared, expected)),
+                                () -> Operation.cas(compared, expected, fresh.get()))));
     }
 }

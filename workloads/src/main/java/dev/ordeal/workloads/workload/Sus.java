@@ -2,6 +2,8 @@ package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.workloads.workload.ProbeRound.ChangeCase;
+import dev.ordeal.workloads.workload.ProbeRound.StaleCase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,5 +73,23 @@ public record Sus() implements OwnWorkload {
                 ProbeStep.mustSucceed(first),
                 ProbeStep.toEveryNode(() -> Operation.declare(round, names(fresh.get()))),
                 ProbeStep.toEveryNode(() -> Operation.read(round)));
+    }
+
+    /// Each declaration opens a round of its own, so the cases need no keys.
+    @Override
+    public ProbeRound planRound(ProbeKeys keys, Supplier<String> fresh) {
+        Supplier<Operation> declare = () -> change(key(1), fresh.get());
+        return new ProbeRound(
+                List.of(
+                        new StaleCase(
+                                List.of(),
+                                declare,
+                                decided ->
+                                        List.of(
+                                                Operation.read(decided.requiredKey()),
+                                                Operation.declare(
+                                                        decided.requiredKey(),
+                                                        names(fresh.get()))))),
+                List.of(new ChangeCase(List.of(), declare)));
     }
 }

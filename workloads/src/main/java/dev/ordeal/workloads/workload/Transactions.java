@@ -4,6 +4,7 @@ import dev.ordeal.checker.data.Durability;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.Operation.Step;
+import dev.ordeal.workloads.workload.ProbeRound.ChangeCase;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -131,5 +132,21 @@ record Transactions(String name, String description, String writes)
                         RACES, new ProbeStep(ProbeStep.Delivery.TWICE_AT_ONCE, update)));
         steps.add(ProbeStep.once(read(key).orElseThrow()));
         return steps;
+    }
+
+    /// Adds a transaction that reads before it writes.
+    @Override
+    public ProbeRound planRound(ProbeKeys keys, Supplier<String> fresh) {
+        ProbeRound plain = ProbeRound.planChangeAndRead(this, keys, fresh);
+        String key = keys.take();
+        ChangeCase update =
+                new ChangeCase(
+                        List.of(change(key, fresh.get())),
+                        () ->
+                                Operation.txn(
+                                        List.of(
+                                                new Step(Step.READ, key, null),
+                                                new Step(writes, key, fresh.get()))));
+        return plain.plus(new ProbeRound(List.of(), List.of(update)));
     }
 }

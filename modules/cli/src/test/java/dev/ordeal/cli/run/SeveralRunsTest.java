@@ -121,10 +121,10 @@ final class SeveralRunsTest {
     void endsAtTheFirstViolationUnlessItKeepsGoing() throws IOException {
         assertThat(ordeal(STALE)).as(out + "\n" + err).isOne();
         assertThat(out.toString())
-                .contains("2 not run: a run is violated, and --keep-going is not set");
+                .contains("3 not run: a run is violated, and --keep-going is not set");
         assertThat(last())
-                .isEqualTo("VIOLATED: 0 valid, 1 violated, 1 undecided, 0 failed, 2 not run");
-        String repeat = line("ordeal run .* --seed 9");
+                .isEqualTo("VIOLATED: 0 valid, 1 violated, 0 undecided, 0 failed, 3 not run");
+        String repeat = line("ordeal run .* --seed 8");
         assertThat(repeat).doesNotContain("--seeds");
 
         assertThat(ordeal(STALE + " --keep-going --json")).isOne();
@@ -146,7 +146,7 @@ final class SeveralRunsTest {
 
         assertThat(ordeal(MANY_FAULTS + " --seeds 3..5")).as(out.toString()).isZero();
         assertThat(table()).hasSize(3).allMatch(line -> line.contains(" 0"));
-        assertThat(line("all 3 .*")).contains("clock 1, kill 4, partition 1, pause 2");
+        assertThat(line("all 3 .*")).contains("clock 2, kill 6, partition 1, pause 2");
         assertThat(last())
                 .isEqualTo("VALID: 3 valid, 0 violated, 0 undecided, 0 failed, 0 not run");
         // The record of each run keeps its verdict.

@@ -11,6 +11,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.reach.Reach;
+import dev.ordeal.checker.reach.TestedMistake;
 import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
@@ -50,7 +51,8 @@ import org.jspecify.annotations.Nullable;
 /// @param startCost null for applications, and if the nodes start cheaply
 /// @param profile null unless the try was a [Survey]
 /// @param serial null unless the try had serial episodes
-/// @param counted the texts of the faults of which a strike counted, and the ids of the mistakes that had an opportunity; null if that was not recorded
+/// @param counted the texts of the faults of which a strike counted, and the ids of the mistakes for which its probes had an opportunity; null if that was not recorded
+/// @param waivedMistakes the ids of the mistakes that its probes could not test on this system, such as one with a fixed leader
 /// @param writes the decoded ones, if the search has the serial check
 /// @param transfers null if the try had none
 /// @param survey null for applications, and for tries with drawn faults
@@ -67,6 +69,8 @@ public record Measurements(
         EpisodeResults episodes,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialLesson serial,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> counted,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                List<String> waivedMistakes,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
                 List<Step.Name> writes,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Transfers transfers,
@@ -132,6 +136,7 @@ public record Measurements(
                         ? SerialLesson.of(plan, outcome, episodes, () -> run)
                         : null,
                 outcome.record().reach().map(reach -> counted(plan, outcome, reach)).orElse(null),
+                listProbedMistakes(plan, outcome, TestedMistake::isLeftOut),
                 plan.spec().finalChecks().serial() == null
                         ? List.of()
                         : writes(all, isUnderLoad, history),
@@ -188,12 +193,19 @@ public record Measurements(
                 .toList();
     }
 
+    /// Lists the ids of the mistakes that pass this test, if the try had probes. The load alone may leave out a form of a mistake.
+    private static List<String> listProbedMistakes(
+            Scenario plan, Outcome outcome, Predicate<TestedMistake> test) {
+        return outcome.judgement().mistakes().stream()
+                .filter(tested -> plan.rules().probes().sendsProbes() && test.test(tested))
+                .map(tested -> tested.mistake().id())
+                .toList();
+    }
+
     /// The search aims the faults of an application at services. Such a strike also counts for the fault without an aim.
     private static List<String> counted(Scenario plan, Outcome outcome, Reach reach) {
         Stream<String> mistakes =
-                outcome.judgement().mistakes().stream()
-                        .filter(tested -> tested.opportunities() > 0)
-                        .map(tested -> tested.mistake().id());
+                listProbedMistakes(plan, outcome, tested -> tested.opportunities() > 0).stream();
         Stream<String> faults =
                 Stream.concat(plan.strikes().stream(), outcome.strikes().stream())
                         .map(Strike::fault)
@@ -256,6 +268,7 @@ public record Measurements(
                 episodes,
                 serial,
                 counted,
+                waivedMistakes,
                 writes,
                 transfers,
                 survey);

@@ -49,7 +49,7 @@ final class GuidedPlans implements PlanSource {
     /// What the planner learns when this generation is over.
     private final List<Runnable> pending = new ArrayList<>();
 
-    /// The texts of the faults of which a strike has counted, and the ids of the mistakes that have had an opportunity.
+    /// The texts of the faults of which a strike has counted.
     private final Set<String> countedNames = new HashSet<>();
 
     /// Whether some valid try has not recorded that.
@@ -165,6 +165,9 @@ final class GuidedPlans implements PlanSource {
     @Override
     public Scenario plan(long index) {
         Scenario drawn = planner.plan(Math.toIntExact(index));
+        if (planner.probed.includes(Math.toIntExact(index))) {
+            return drawn;
+        }
         int valueBytes = drawn.rules().settings().valueBytes();
         return Patience.inTry(
                 index, drawn.withRules(valueBytes == 0 ? rules : rules.withValueBytes(valueBytes)));
@@ -317,10 +320,7 @@ final class GuidedPlans implements PlanSource {
         return first.mistakes().stream()
                 .filter(mistake ->
                         first.hasReplicas() || !mistake.premises().contains(Premise.HAS_REPLICAS))
-                .collect(
-                        Collectors.toMap(
-                                mistake -> mistake,
-                                mistake -> countedNames.contains(mistake.id())));
+                .collect(Collectors.toMap(mistake -> mistake, planner.probed::isTested));
     }
 
     boolean hasCounted(Fault fault) {
@@ -331,6 +331,7 @@ final class GuidedPlans implements PlanSource {
 
     /// Remembers the faults that took effect and were observed in a try, and the mistakes that it could have shown.
     private void rememberWhatWasTested(Observation seen) {
+        planner.probed.learn(seen);
         List<String> counted = seen.measurements().counted();
         if (counted == null) {
             hasUncountedTries |= seen.result() == ExitCode.VALID;
@@ -368,6 +369,7 @@ final class GuidedPlans implements PlanSource {
         Candidate plan =
                 index < Math.max(planner.firstDrawnTry(), unknownTries)
                                 || planner.surveys.find(index).isPresent()
+                                || planner.probed.includes(index)
                                 || seen.behaviours().isEmpty()
                                 || seen.result() != ExitCode.VALID
                         ? null

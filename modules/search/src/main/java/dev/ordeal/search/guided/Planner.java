@@ -1,5 +1,6 @@
 package dev.ordeal.search.guided;
 
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Strike;
@@ -30,9 +31,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Draws the plan of a try from what earlier generations have shown. A few tries are [Surveys] instead. An application has an
+/// Draws the plan of a try from what earlier generations have shown. A few tries are [Surveys] or [ProbedTries] instead. An application has an
 /// [ApplicationPlanner] beside it.
 final class Planner {
     private static final long SECOND = 1_000 * Window.MILLI;
@@ -60,6 +62,7 @@ final class Planner {
     final RoundPlanner rounds;
     final StateSizes sizes;
     final CatchUpPlanner catchUp;
+    final ProbedTries probed;
 
     /// After [#learnFinding], it may lack the faults that restart a node.
     private Space space;
@@ -76,6 +79,7 @@ final class Planner {
         rounds = new RoundPlanner(space, swarm, events);
         sizes = new StateSizes(space, swarm);
         catchUp = new CatchUpPlanner(space, swarm, sizes, events);
+        probed = new ProbedTries(swarm);
         crashesFirstStart = Tolerance.bearsCrashInFirstStart(space.system());
         experiments =
                 new ExperimentList(
@@ -123,6 +127,7 @@ final class Planner {
     boolean makesNodeCatchUp(int index) {
         return application == null
                 && !isSurvey(index)
+                && !probed.includes(index)
                 && sizes.findTrial(index).isEmpty()
                 && catchUp.plans(index, space, rounds.isStartExpensive());
     }
@@ -132,6 +137,10 @@ final class Planner {
         if (surveys.assignIfRequired(first)) {
             return first + 1;
         }
+        IntStream.range(first, end)
+                .filter(index -> sizes.findTrial(index).isEmpty())
+                .findFirst()
+                .ifPresent(index -> probed.assignIfNeeded(index, space, surveys.firstNodeCount()));
         // A try that is expensive to start gains more from faults than from another size.
         int searched = (rounds.isStartExpensive() ? 3 : 1) * TRIES_OF_USUAL_SIZE;
         return space.around() != null || first < surveys.firstDrawnTry() + searched
@@ -139,7 +148,10 @@ final class Planner {
                 : surveys.assignNodeCount(
                         first,
                         end,
-                        index -> sizes.findTrial(index).isEmpty() && !makesNodeCatchUp(index));
+                        index ->
+                                sizes.findTrial(index).isEmpty()
+                                        && !probed.includes(index)
+                                        && !makesNodeCatchUp(index));
     }
 
     boolean isSurvey(int index) {
@@ -157,6 +169,11 @@ final class Planner {
             return application.failoverNanos();
         }
         return surveys.hadFailover() ? surveys.electionNanos() : 0;
+    }
+
+    /// Lists the mistakes without whose opportunity the search is not valid.
+    List<Mistake> listRequiredMistakes() {
+        return probed.listRequired(space, surveys.firstNodeCount());
     }
 
     /// Takes the cost of a try that is no survey.
@@ -193,6 +210,14 @@ final class Planner {
 
     /// What a try runs: its [drawn][#draw] plan, with an upgrade if the search has an old version.
     Scenario plan(int index) {
+        if (probed.includes(index)) {
+            Scenario plan = probed.plan(index, space, surveys.firstNodeCount());
+            return surveys.slack
+                    .addIfAllowed(
+                            new Candidate(plan, plan.spec().time().toNanos()),
+                            surveys.electionNanos())
+                    .whole();
+        }
         Candidate drawn = draw(index);
         boolean isSurvey =
                 application == null ? index < firstDrawnTry() : application.isSurvey(index);

@@ -1,5 +1,6 @@
 package dev.ordeal.search.guided;
 
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.checker.reach.RequestedFault;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
@@ -70,11 +71,14 @@ public record Reach(
         if (space.base().needs(Control.LEADER) && space.base().nodes() > 1) {
             milestones.put(Feature.NEW_LEADER.subject(), seen.contains(Feature.NEW_LEADER));
         }
-        if (space.base().workload().own().isEmpty() && search.tries() > 0) {
+        if (search.tries() > 0) {
+            List<Mistake> required = search.planner.listRequiredMistakes();
             search.testedMistakes()
                     .forEach((mistake, isTested) ->
-                            milestones.put(
-                                    "an opportunity to show that " + mistake.words(), isTested));
+                            (required.contains(mistake) ? expected : milestones)
+                                    .put(
+                                            "an opportunity to show that " + mistake.words(),
+                                            isTested));
         }
         milestones.put("a node called fsync", events.containsKey("fsync"));
         return new Reach(

@@ -40,6 +40,9 @@ final class Swarm {
     /// Bursts pass over most of these, because they choose keys and kinds.
     private static final int SUPPLIED_OPERATIONS = 6_000;
 
+    /// The load of a plain run goes on by itself while strikes are held.
+    private static final Duration PLAIN_RUN_TIME = Duration.ofSeconds(1);
+
     private final Space space;
     private final RunSpec base;
     private final TestedSystem system;
@@ -65,6 +68,19 @@ final class Swarm {
         return new Candidate(
                 scenario(spec, OperationMix.CHANGES, Timing.CALM.compilingInForeground()),
                 spec.time().toNanos());
+    }
+
+    /// Plans a short load without faults as `ordeal run` would, with its timeout.
+    Scenario planPlainRun(int nodes, long seed) {
+        RunSpec drawn =
+                spec(
+                        new Size(nodes, 3 * nodes, 20, 16, SECOND, base.timeout().toNanos()),
+                        seed,
+                        base.options());
+        RunSpec spec = drawn.withTime(PLAIN_RUN_TIME);
+        return Scenario.of(spec, Conditions.calm(buildTuning(spec)))
+                .withDisk(selectDisk(spec))
+                .withTiming(Timing.CALM.compilingInForeground());
     }
 
     /// The ranges from which the length of a load, in elections, the number of its operations and that of its clients are drawn.
@@ -328,18 +344,28 @@ final class Swarm {
                 seed);
     }
 
-    private Scenario scenario(RunSpec spec, OperationMix mix, Timing timing) {
+    private Tuning buildTuning(RunSpec spec) {
         Tuning usual = Simulation.tuning(spec);
-        Tuning tuning =
-                SimulatedSystems.named(spec.system())
-                        .map(ours ->
-                                ours.withOptions(
-                                        usual,
-                                        SystemOption.values(system.options(), spec.options())))
-                        .orElse(usual);
-        return new Draw(spec, mix, FaultPace.USUAL, Conditions.calm(tuning), LoadVariant.PLAIN)
+        return SimulatedSystems.named(spec.system())
+                .map(ours ->
+                        ours.withOptions(
+                                usual, SystemOption.values(system.options(), spec.options())))
+                .orElse(usual);
+    }
+
+    private DiskKind selectDisk(RunSpec spec) {
+        return Objects.requireNonNullElse(space.disk(), DiskKind.drawn(spec.seed()));
+    }
+
+    private Scenario scenario(RunSpec spec, OperationMix mix, Timing timing) {
+        return new Draw(
+                        spec,
+                        mix,
+                        FaultPace.USUAL,
+                        Conditions.calm(buildTuning(spec)),
+                        LoadVariant.PLAIN)
                 .scenario()
-                .withDisk(Objects.requireNonNullElse(space.disk(), DiskKind.drawn(spec.seed())))
+                .withDisk(selectDisk(spec))
                 .withTiming(timing);
     }
 }

@@ -101,13 +101,15 @@ record TryResult(
         return lengths;
     }
 
-    /// Other tries may test the mistakes and compare the pairs that this one could not.
+    /// Other tries may compare the pairs that this one could not, and the probed one tests the mistakes.
     private static List<Bound> listBounds(Scenario plan, Outcome outcome) {
         Stream<Bound> ofChecks =
                 outcome.judgement().findings().stream()
                         .filter(finding -> !plan.isSerialCheck(finding.check()))
                         .flatMap(finding -> finding.bounds().stream())
-                        .filter(bound -> bound.kind() != Bound.Kind.UNTESTED_MISTAKE);
+                        .filter(bound ->
+                                bound.kind() != Bound.Kind.UNTESTED_MISTAKE
+                                        || plan.rules().probes().sendsProbes());
         return Stream.concat(ofChecks, outcome.trace().errors().values().stream()).toList();
     }
 

@@ -204,6 +204,7 @@ final class AccountingTest {
                             lesson,
                             null,
                             List.of(),
+                            List.of(),
                             null,
                             null);
             Observation seen =

@@ -106,6 +106,7 @@ final class ApplicationPlannerTest {
                                 null,
                                 null,
                                 List.of(),
+                                List.of(),
                                 null,
                                 null);
                 search.learn(

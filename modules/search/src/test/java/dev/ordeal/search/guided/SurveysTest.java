@@ -4,6 +4,7 @@ import static dev.ordeal.search.strategy.Window.MILLI;
 import static dev.ordeal.search.strategy.Window.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.cluster.Timing.IdleSlack.Period;
 import dev.ordeal.results.site.SearchPage;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -125,6 +127,37 @@ final class SurveysTest {
                 .isEqualTo(sizes.stream().distinct().map(sizes::indexOf).toList());
         assertThat(plans).allMatch(plan -> findSlackOfLoad(plan).isEmpty());
         assertThat(search.bounds(space(5)).busiestThread()).isEmpty();
+    }
+
+    @Test
+    void aProbedTryFollowsTheSurveyAndComesAgainWhileAMistakeIsUntested() {
+        GuidedPlans search = new GuidedPlans(space(3));
+
+        List<Scenario> plans = run(search, 20, plan -> observe(FEW_CALLS, 0));
+
+        assertThat(plans.get(1).rules().probes().heldStrikes())
+                .hasSameSizeAs(plans.get(1).strikes());
+        assertThat(PlanJson.read(PlanJson.write(plans.get(1)))).isEqualTo(plans.get(1));
+        assertThat(plans)
+                .filteredOn(plan -> plan.rules().probes().sendsProbes())
+                .hasSizeGreaterThan(1);
+        assertThat(Reach.of(space(3), search).expected())
+                .containsEntry(
+                        "an opportunity to show that " + Mistake.UNWRITTEN_WRITE.words(), false);
+    }
+
+    @Test
+    void oneProbedTryIsEnoughIfItHasTestedEachMistake() {
+        GuidedPlans search = new GuidedPlans(space(3));
+        Measurements tested =
+                TestMeasurements.withCounted(
+                        Stream.of(Mistake.values()).map(Mistake::id).toArray(String[]::new));
+        run(search, 1, plan -> observe(FEW_CALLS, 0));
+
+        List<Scenario> plans = run(search, 20, plan -> observe(FEW_CALLS, 0).measuring(tested));
+
+        assertThat(plans).filteredOn(plan -> plan.rules().probes().sendsProbes()).hasSize(1);
+        assertThat(Reach.of(space(3), search).expected()).isNotEmpty().doesNotContainValue(false);
     }
 
     @Test

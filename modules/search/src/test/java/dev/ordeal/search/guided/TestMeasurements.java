@@ -42,6 +42,7 @@ final class TestMeasurements {
                 null,
                 counted,
                 List.of(),
+                List.of(),
                 null,
                 facts);
     }

@@ -116,6 +116,7 @@ public final class LiveCluster implements Cluster {
 
     private volatile @Nullable ContainerStart containerStart;
     private volatile @Nullable TestTemplates testTemplates;
+    private boolean hasTiming;
     private boolean isExact;
 
     /// The speeds that apply when the load begins; null: they do not change then.
@@ -573,11 +574,17 @@ public final class LiveCluster implements Cluster {
         return next;
     }
 
-    /// Makes this cluster exact, if it runs on simulated Linux machines. Call it before [#start].
+    /// Gives this cluster a timing and makes it exact, if it runs on simulated Linux machines. Call it before [#start].
     public void use(Timing timing) {
+        useSpeeds(timing);
+        isExact = hasTiming;
+    }
+
+    /// Gives this cluster a timing, but lets its strikes wait as they do on real nodes, which probes need.
+    public void useSpeeds(Timing timing) {
         host.supervisor()
                 .ifPresent(supervisor -> {
-                    isExact = true;
+                    hasTiming = true;
                     lives.pauseStarts();
                     Optional.ofNullable(timing.idleSlack())
                             .filter(slack -> slack.during() != Timing.IdleSlack.Period.SLOW_HEALING)
@@ -600,27 +607,27 @@ public final class LiveCluster implements Cluster {
 
     @Override
     public long systemCalls() {
-        return isExact ? host.supervisor().orElseThrow().systemCalls() : 0;
+        return hasTiming ? host.supervisor().orElseThrow().systemCalls() : 0;
     }
 
     @Override
     public long abortedTransactions() {
-        return isExact ? host.supervisor().orElseThrow().abortedTransactions() : 0;
+        return hasTiming ? host.supervisor().orElseThrow().abortedTransactions() : 0;
     }
 
     @Override
     public void beginLoad() {
-        if (isExact) {
+        if (hasTiming) {
             host.supervisor().orElseThrow().endStart();
         }
         if (ofLoad != null) {
-            use(ofLoad);
+            useSpeeds(ofLoad);
         }
     }
 
     @Override
     public void beginRound(Timing.Round round) {
-        use(Timing.CALM.withSpeedsOf(round));
+        useSpeeds(Timing.CALM.withSpeedsOf(round));
     }
 
     @Override
@@ -652,9 +659,9 @@ public final class LiveCluster implements Cluster {
 
     @Override
     public void calm() {
-        if (isExact) {
+        if (hasTiming) {
             host.supervisor().orElseThrow().endLoad();
-            use(Timing.CALM);
+            useSpeeds(Timing.CALM);
         }
     }
 

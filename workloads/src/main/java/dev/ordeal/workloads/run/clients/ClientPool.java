@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.run.recording.LeaseProbe;
+import dev.ordeal.workloads.workload.Mistakes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,8 +17,11 @@ import java.util.stream.IntStream;
 
 /// The clients of a run, spread over its nodes in turn. It selects one for each operation.
 public final class ClientPool implements AutoCloseable {
-    /// Probes have so many clients of their own at each node. Each connects when it is first needed.
-    public static final int PROBE_CLIENTS = 3;
+    /// Probes have a client at each node for each request that they may have open there, within these limits. Each connects when it is
+    /// first needed.
+    public static final int MIN_PROBE_CLIENTS = 3;
+
+    private static final int MAX_PROBE_CLIENTS = 32;
 
     private final RunSpec spec;
     private final Cluster cluster;
@@ -85,7 +89,9 @@ public final class ClientPool implements AutoCloseable {
         // Clients with accounts are numbered, and the user may have no accounts for further ones.
         if (hasProbes && cluster.sessions().filter(ClientSessions::hasAccounts).isEmpty()) {
             firstOfProbes = count;
-            count += PROBE_CLIENTS * nodes.size();
+            int ofRound =
+                    Mistakes.sampleRound(spec.workload(), spec.lacking()).sampleRequests().size();
+            count += Math.clamp(2L * ofRound, MIN_PROBE_CLIENTS, MAX_PROBE_CLIENTS) * nodes.size();
         } else {
             firstOfProbes = 0;
         }
@@ -102,6 +108,11 @@ public final class ClientPool implements AutoCloseable {
     /// The number of clients without the spare ones and those of probes.
     int sizeWithoutSpares() {
         return (firstOfProbes == 0 ? slots.size() : firstOfProbes) - (shared - regular);
+    }
+
+    /// The number of clients that probes have for themselves at each node; 0 if they share those of the load.
+    public int probeClientsPerNode() {
+        return firstOfProbes == 0 ? 0 : (slots.size() - firstOfProbes) / nodes.size();
     }
 
     int nodeCount() {

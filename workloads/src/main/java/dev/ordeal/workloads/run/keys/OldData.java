@@ -174,7 +174,8 @@ public final class OldData {
         String cause = withData.getFirst() + " has data from before this run";
         renumberClients();
         if (!spec.userChecks().isEmpty() && reset.describe().isPresent()) {
-            return resetOrRefuse(cause + ", and your checks may rely on the names of the keys");
+            return resetOrRefuse(cause + ", and your checks may rely on the names of the keys")
+                    .thenCompose(wasReset -> tagFurtherKeys());
         }
         // Reading a queue would change it.
         List<String> watched =
@@ -187,6 +188,19 @@ public final class OldData {
                                 ? completedFuture(Keys.TAGGED)
                                 : resetOrRefuse(
                                         cause + ", and other keys do not work on this system"));
+    }
+
+    /// Gives probes and retiring keys tagged keys beside the planned ones, if the system has such keys.
+    private CompletableFuture<Keys> tagFurtherKeys() {
+        KeyTag tag = KeyTag.draw(tags).sparing(spec.keys());
+        return tryKeys(tag, List.of())
+                .thenApply(outcome -> {
+                    if (outcome != FreshKeyTrial.Outcome.WORKS) {
+                        return Keys.RESET;
+                    }
+                    clients.tagKeys(tag);
+                    return Keys.TAGGED;
+                });
     }
 
     private CompletableFuture<Keys> resetOrRefuse(String cause) {

@@ -53,9 +53,10 @@ public final class RunKeys {
     /// The keys of probes that the final reads must cover, unless they have retired.
     private final Set<String> probedKeys = new LinkedHashSet<>();
 
+    public final BorrowedKeys borrowed;
+
     private boolean probesFreshKeys;
     private int usedFreshKeys;
-    private int sharedKeys;
 
     /// Null if the run keeps its keys.
     private @Nullable KeyRotation rotation;
@@ -74,6 +75,7 @@ public final class RunKeys {
         this.readiness = readiness;
         this.polling = new Polling(cluster.scheduler());
         this.readsLag = scenario.staleReadsCheck().isPresent();
+        this.borrowed = new BorrowedKeys(spec.workload(), spec.keys());
         this.oldData = new OldData(scenario, cluster, clients, recorder);
     }
 
@@ -141,10 +143,14 @@ public final class RunKeys {
     /// A key for a probe, and the operations that must succeed before others on it.
     public record ProbeKey(String name, List<Operation> openings) {}
 
+    public boolean hasFreshProbeKeys() {
+        return probesFreshKeys;
+    }
+
     /// Takes a fresh key for a probe or, if the run has none, the next of the load's keys.
     public ProbeKey takeProbeKey() {
         if (!probesFreshKeys) {
-            return new ProbeKey(spec.workload().key(1 + sharedKeys++ % spec.keys()), List.of());
+            return new ProbeKey(borrowed.takeNext(), List.of());
         }
         String key = takeFreshKey();
         return new ProbeKey(key, spec.workload().openings(key));
@@ -169,9 +175,9 @@ public final class RunKeys {
     }
 
     /// Takes back [#requireFinalRead] for a register that a probe has read.
-    public void noteReadBack(Operation change) {
+    public void noteReadBack(String key) {
         if (isReadBackAtOnce()) {
-            spec.workload().keys(change).forEach(probedKeys::remove);
+            probedKeys.remove(key);
         }
     }
 

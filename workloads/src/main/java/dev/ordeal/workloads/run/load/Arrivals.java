@@ -120,7 +120,7 @@ final class Arrivals {
                     var unused = load.scheduler().after(-lateNanos, this::sendDue);
                     return;
                 }
-                if (!isAdmitted && !admit(dueNanos)) {
+                if (!isAdmitted && !admit(arrival, dueNanos)) {
                     advance();
                     continue;
                 }
@@ -154,8 +154,10 @@ final class Arrivals {
         }
     }
 
-    private boolean admit(long dueNanos) {
-        return (rate == null || rate.admitsOperation()) && recoveryWait.admitsOperation(dueNanos);
+    private boolean admit(Arrival arrival, long dueNanos) {
+        return !keys.borrowed.disturbsProbe(arrival.operation())
+                && (rate == null || rate.admitsOperation())
+                && recoveryWait.admitsOperation(dueNanos);
     }
 
     /// Begins an operation or skips it.

@@ -3,195 +3,131 @@ package dev.ordeal.workloads.run.probes;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.nemesis.NodeId;
-import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
-import dev.ordeal.workloads.run.clients.ClientPool;
 import dev.ordeal.workloads.run.control.LoadTime;
+import dev.ordeal.workloads.run.probes.MajorityChanges.Change;
+import dev.ordeal.workloads.workload.ProbeRound;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
-/// Probes a node that is cut off or paused, with two keys that already have a value:
+/// Sends each kind of operation to a node that is cut off or paused:
 ///
 /// ```
-///                     first round                                   late round          healed
-/// the isolated node   change A ·························· read B    read B, change B
-/// the other nodes     read A until one serves, change B                                 read A, read B
+///                     first round                          late round           healed
+/// the isolated node   changes ·············· requests      changes, requests
+/// the other nodes     asked until one serves, changes                           reads
 /// ```
 ///
-/// A read at the isolated node shows whether it answers from its own state. The other reads show a change that was acknowledged and
-/// then lost. The first round meets a leader that has not noticed yet, and the late round a node that has. A paused node gets only
-/// the reads, right before it resumes.
+/// The requests are about keys that the other nodes have changed, and show whether the node answers from its own state. The reads
+/// show a change that it has acknowledged and that was then lost. The first round meets a node that has not noticed its isolation
+/// yet, and the late round one that has. A paused node gets only the requests, right before it resumes.
 final class IsolationProbe {
-    /// A node that is cut off gets this long to answer. The judge needs a little less.
-    static final long ANSWER_NANOS = 600_000_000L;
-
     /// The time in which a request reaches the socket of a paused node.
     private static final long DELIVERY_NANOS = 100_000_000L;
 
-    private static final long MIN_INTERVAL_NANOS = 50_000_000L;
-    private static final long MAX_INTERVAL_NANOS = 1_000_000_000L;
-
     private final ProbeCalls calls;
-    private final ProbeKeys keys;
+    private final PreparedRounds rounds;
     private final NodeId isolated;
-    private final List<NodeId> others;
-    private final boolean isPaused;
-    private final long intervalNanos;
 
     /// Ends with the strike.
     private final LoadTime time;
 
-    private final long beganNanos;
+    private final MajorityChanges majority;
+    private final List<Change> ofFirstRound;
+    private final List<Change> ofLateRound;
 
-    /// Completes with the change that another node has acknowledged.
-    final CompletableFuture<Operation> othersWrote = new CompletableFuture<>();
+    /// Completes when the other nodes have answered all their changes.
+    final CompletableFuture<Void> othersWrote;
 
-    /// Completes when the isolated node has had its chance to answer the first round.
-    final CompletableFuture<Void> firstRound = new CompletableFuture<>();
-
-    /// Completes when the isolated node has had its chance to answer the late round.
-    final CompletableFuture<Void> lateRound = new CompletableFuture<>();
+    /// For each request to the isolated node, whether it was sent. It completes when the node has answered, or the client has given up.
+    private final List<CompletableFuture<Boolean>> requests = new ArrayList<>();
 
     /// The changes that have gone to the isolated node.
     private final List<Operation> isolatedChanges = new ArrayList<>();
 
-    private int openChanges;
-
-    /// @param timeoutNanos how long a client waits for an answer
+    /// Begins the first round. Call it when the fault is in force.
     IsolationProbe(
             ProbeCalls calls,
-            ProbeKeys keys,
+            PreparedRounds rounds,
             NodeId isolated,
             List<NodeId> others,
             boolean isPaused,
-            long timeoutNanos,
             LoadTime time) {
         this.calls = calls;
-        this.keys = keys;
+        this.rounds = rounds;
         this.isolated = isolated;
-        this.others = others;
-        this.isPaused = isPaused;
         this.time = time;
-        this.beganNanos = time.nanos();
-        // A follower may forward each request to the isolated leader, and so keep its client
-        // waiting. At this pace one is free again when the last is used.
-        this.intervalNanos =
-                Math.clamp(
-                        timeoutNanos / ((long) ClientPool.PROBE_CLIENTS * others.size()),
-                        MIN_INTERVAL_NANOS,
-                        MAX_INTERVAL_NANOS);
-    }
-
-    /// @param lateNanos the time from now at which the late round is due
-    void begin(long lateNanos) {
-        CompletableFuture<Void> first =
-                isPaused ? othersWrote.thenAccept(written -> {}) : runFirstRound();
-        var unused = first.thenAccept(firstRound::complete);
-        unused =
-                CompletableFuture.allOf(first, time.waitFor(lateNanos))
-                        .thenCompose(due ->
-                                isPaused || time.isOver() ? completedFuture(null) : runLateRound())
-                        .thenAccept(lateRound::complete);
-        askOthers(0);
-    }
-
-    private CompletableFuture<Void> runFirstRound() {
-        CompletableFuture<Void> changed = changeAtIsolatedNode(keys.first());
-        return othersWrote.thenCompose(this::readAtIsolatedNode).runAfterBoth(changed, () -> {});
-    }
-
-    private CompletableFuture<Void> runLateRound() {
-        return readAtIsolatedNode(othersWrote.join())
-                .runAfterBoth(changeAtIsolatedNode(keys.second()), () -> {});
-    }
-
-    private CompletableFuture<Void> changeAtIsolatedNode(String key) {
-        Operation change = calls.newChange(key);
-        isolatedChanges.add(change);
-        calls.keys.requireFinalRead(change);
-        return sendToIsolatedNode(change, MAX_INTERVAL_NANOS);
-    }
-
-    private CompletableFuture<Void> readAtIsolatedNode(Operation change) {
-        return calls.readAfter(change)
-                .map(read -> sendToIsolatedNode(read, ANSWER_NANOS))
-                .orElseGet(() -> completedFuture(null));
-    }
-
-    /// Completes when the node has failed the request, or this time is over. After a success the strike goes on, so that the record
-    /// shows that the answer came during it.
-    private CompletableFuture<Void> sendToIsolatedNode(Operation operation, long patienceNanos) {
-        CompletableFuture<Void> over = time.waitFor(patienceNanos);
-        return calls.send(isolated, operation)
-                .thenCompose(completion ->
-                        completion instanceof Completion.Ok ? over : completedFuture(null))
-                .runAfterEither(over, () -> {});
-    }
-
-    /// Asks the other nodes in turn until one has acknowledged a change. It asks with reads where it can, because a change without an
-    /// answer may take effect at any later time, which makes the check slower and weaker.
-    private void askOthers(int turn) {
-        if (othersWrote.isDone() || time.isOver()) {
-            return;
+        majority = new MajorityChanges(calls, others, rounds.reads().stream().findFirst(), time);
+        ofFirstRound = majority.add(rounds.first().staleCases());
+        ofLateRound = majority.add(rounds.late().staleCases());
+        if (!isPaused) {
+            sendChanges(rounds.first());
+            for (Change change : ofFirstRound) {
+                var unused = change.answered.thenRun(() -> sendRequests(change));
+            }
         }
-        NodeId node = others.get(turn % others.size());
-        Optional<Operation> read =
-                calls.readAfter(
-                        isolatedChanges.isEmpty()
-                                ? keys.firstChange()
-                                : isolatedChanges.getFirst());
-        if (read.isEmpty()) {
-            sendChange(node);
-        } else {
-            calls.sendNow(node, read.get())
-                    .ifPresent(ended -> {
-                        var unused =
-                                ended.thenAccept(completion -> {
-                                    if (completion instanceof Completion.Ok) {
-                                        sendChange(node);
-                                    }
-                                });
-                    });
-        }
-        long slowedNanos = Math.min((time.nanos() - beganNanos) / 20, MAX_INTERVAL_NANOS);
-        var unused =
-                time.waitFor(Math.max(intervalNanos, slowedNanos))
-                        .thenRun(() -> askOthers(turn + 1));
+        othersWrote = majority.begin();
     }
 
-    private void sendChange(NodeId node) {
-        if (othersWrote.isDone() || time.isOver() || openChanges >= others.size()) {
-            return;
-        }
-        Operation change = calls.newChange(keys.second());
-        calls.sendNow(node, change)
-                .ifPresent(ended -> {
-                    openChanges++;
-                    var unused =
-                            ended.thenAccept(completion -> {
-                                openChanges--;
-                                if (completion instanceof Completion.Ok) {
-                                    calls.keys.noteProbed(change);
-                                    othersWrote.complete(change);
-                                }
-                            });
-                });
+    /// Whether the other nodes have answered enough changes for the probe to go on without the rest. A user's operation may fail
+    /// for its arguments, which looks like a node that does not serve.
+    boolean canDoWithoutOtherChanges() {
+        return !calls.knowsOperations() && majority.hasAnsweredHalf();
     }
 
-    /// Sends the reads that wait at a paused node until it resumes. It sends several, because they race with the messages of the other
-    /// nodes. Call it right before the fault is lifted.
-    CompletableFuture<Void> queueReads() {
-        Optional<Operation> read =
-                Optional.ofNullable(othersWrote.getNow(null)).flatMap(calls::readAfter);
-        if (!isPaused || read.isEmpty()) {
-            return completedFuture(null);
+    /// Sends the late round to a node that is cut off. Completes when each request of both rounds has ended, with whether all were sent.
+    CompletableFuture<Boolean> runLateRound() {
+        sendChanges(rounds.late());
+        ofLateRound.forEach(this::sendRequests);
+        return ProbeCalls.allInTurn(List.copyOf(requests), sent -> sent);
+    }
+
+    /// Sends the requests that wait at a paused node until it resumes, and completes with whether all were sent. It sends those of both
+    /// rounds, because they race with the messages of the other nodes. Call it right before the fault is lifted.
+    CompletableFuture<Boolean> queueRequests() {
+        List<Operation> queued =
+                Stream.concat(ofFirstRound.stream(), ofLateRound.stream())
+                        .flatMap(change -> planRequests(change).stream())
+                        .toList();
+        if (queued.isEmpty()) {
+            return completedFuture(false);
         }
-        for (int client = 0; client < ClientPool.PROBE_CLIENTS; client++) {
-            var unused = calls.sendNow(isolated, read.get());
+        long sent =
+                queued.stream()
+                        .filter(request -> calls.sendNow(isolated, request).isPresent())
+                        .count();
+        queued.forEach(this::noteSent);
+        return time.waitFor(DELIVERY_NANOS).thenApply(delivered -> 2 * sent >= queued.size());
+    }
+
+    private List<Operation> planRequests(Change change) {
+        return change.answered.isDone()
+                ? change.staleCase.requests().apply(change.answered.join())
+                : List.of();
+    }
+
+    private void sendRequests(Change change) {
+        planRequests(change).forEach(this::send);
+    }
+
+    private void sendChanges(ProbeRound round) {
+        round.changeCases().forEach(each -> send(each.change().get()));
+    }
+
+    private void send(Operation request) {
+        if (!time.isOver()) {
+            noteSent(request);
+            requests.add(calls.sendWhenFree(isolated, request, time));
         }
-        return time.waitFor(DELIVERY_NANOS);
+    }
+
+    private void noteSent(Operation request) {
+        if (!request.reads()) {
+            isolatedChanges.add(request);
+            calls.keys.requireFinalRead(request);
+        }
     }
 
     /// The changes whose keys must be read after healing.

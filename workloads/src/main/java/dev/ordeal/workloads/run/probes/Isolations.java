@@ -6,8 +6,6 @@ import dev.ordeal.checker.reach.Disruption;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
-import dev.ordeal.nemesis.fault.Course;
-import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.workloads.plan.Disruptions;
 import dev.ordeal.workloads.plan.ProbePlanner;
@@ -16,17 +14,12 @@ import dev.ordeal.workloads.run.clients.RecoveryWait;
 import dev.ordeal.workloads.run.control.LoadTime;
 import dev.ordeal.workloads.run.recording.Recorder;
 import dev.ordeal.workloads.run.strikes.StrikeProbe;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses which node a strike isolates, and learns from the probe of each isolation who leads and how long a failover takes.
+/// Holds the strikes that isolate a node until their probes are done, and learns from each how long a failover takes.
 final class Isolations {
     /// A strike is held a little longer than the bound, so that the record shows that it has outlasted it.
     private static final long MARGIN_NANOS = 100_000_000L;
@@ -37,7 +30,6 @@ final class Isolations {
     /// A follower stays isolated at most this much longer than a failover has taken.
     private static final long MAX_EXTRA_NANOS = 10_000_000_000L;
 
-    private final RunSpec spec;
     private final Cluster cluster;
     private final Recorder recorder;
     private final ProbeCalls calls;
@@ -46,19 +38,10 @@ final class Isolations {
     private final Disruptions disruptions;
     private final Failover failover;
     private final boolean knowsLeader;
-    private final Map<NodeId, Integer> heldIsolations = new HashMap<>();
-
-    /// The kinds of fault whose last held strike went to the leader.
-    private final Set<String> kindsAtLeader = new HashSet<>();
+    final VictimChoice choice;
 
     /// The longest time for which the other nodes have left a change unacknowledged during a held strike.
     private long failoverNanos;
-
-    /// Whether nobody takes over from the leader, so that only followers are worth isolating for long.
-    private boolean hasFixedLeader;
-
-    /// The nodes during whose isolation nobody took over. If the system does not tell its leader, one of them is the fixed leader.
-    private List<NodeId> possibleLeaders = List.of();
 
     /// Whether the cluster has stopped serving when just one follower was isolated.
     private boolean needsEveryNode;
@@ -71,7 +54,6 @@ final class Isolations {
             ProbeCalls calls,
             RecoveryWait recovery,
             LoadTime load) {
-        this.spec = spec;
         this.cluster = cluster;
         this.recorder = recorder;
         this.calls = calls;
@@ -80,122 +62,127 @@ final class Isolations {
         this.disruptions = new Disruptions(spec.services().nodes());
         this.failover = planner.failover();
         this.knowsLeader = planner.knowsLeader();
-        this.hasFixedLeader = failover == Failover.NONE;
+        this.choice =
+                new VictimChoice(spec, disruptions, calls, knowsLeader, failover == Failover.NONE);
     }
 
-    /// Aims the held strikes of a kind at the leader and at a follower in turn. If the leader is unknown, all nodes take turns,
-    /// beginning with the one that has last acknowledged a change.
-    Course aim(Strike strike, Course drawn, Optional<NodeId> leader) {
-        String kind = strike.fault().kind();
-        NodeId likelyLeader = guessLeaders(leader).getFirst();
-        boolean canHitLeader =
-                disruptions.aimAt(likelyLeader, strike.fault(), leader, 0).isPresent();
-        boolean hitsLeader =
-                strike.fault().aimsAtTheLeader()
-                        || (!hasFixedLeader && canHitLeader && !kindsAtLeader.contains(kind));
-        if (hitsLeader) {
-            kindsAtLeader.add(kind);
-        } else {
-            kindsAtLeader.remove(kind);
-        }
-        boolean hasRoles = knowsLeader || hasFixedLeader;
-        List<NodeId> leaders = guessLeaders(leader);
-        NodeId victim =
-                calls.nodes().stream()
-                        .filter(node -> !hasRoles || leaders.contains(node) == hitsLeader)
-                        .min(Comparator.comparing(node -> heldIsolations.getOrDefault(node, 0)))
-                        .orElse(likelyLeader);
-        heldIsolations.merge(victim, 1, Integer::sum);
-        return disruptions.aimAt(victim, strike.fault(), leader, strike.choice()).orElse(drawn);
-    }
-
-    /// Returns the leader that the system names, else the nodes that nobody has replaced, else the one that has last acknowledged a
-    /// change. The last guess is the weakest, because followers may forward changes.
-    private List<NodeId> guessLeaders(Optional<NodeId> named) {
-        if (knowsLeader && named.isPresent()) {
-            return List.of(named.get());
-        }
-        return possibleLeaders.isEmpty() ? List.of(calls.nodes().getFirst()) : possibleLeaders;
-    }
-
-    StrikeProbe newProbe(ProbeTurns.Turn turn, Strike strike, Disruption disruption) {
-        return new Isolation(turn, strike, disruption);
+    StrikeProbe newProbe(ProbeTurns.Turn turn, Disruption disruption) {
+        return new Isolation(turn, disruption);
     }
 
     /// Runs an [IsolationProbe], and keeps a held strike in force until that is done.
     private final class Isolation implements StrikeProbe {
         private final ProbeTurns.Turn turn;
         private final Disruption disruption;
+        private final List<NodeId> victims;
+        private final boolean isPause;
         private final CompletableFuture<Void> lifted = new CompletableFuture<>();
-        private final long plannedNanos;
+
+        /// Ends when the fault is about to be lifted.
+        private final LoadTime time = new LoadTime(load.scheduler(), lifted);
+
+        /// Completes when the probe has waited for the other nodes, and they have served.
+        private final CompletableFuture<Void> othersServed = new CompletableFuture<>();
+
+        /// Completes when a node that is cut off has answered both rounds, or its clients have given up.
+        private CompletableFuture<Void> answered = completedFuture(null);
+
         private @Nullable IsolationProbe probe;
-        private List<NodeId> victims = List.of();
         private boolean hitsLeader;
         private long inForceNanos;
 
-        Isolation(ProbeTurns.Turn turn, Strike strike, Disruption disruption) {
+        Isolation(ProbeTurns.Turn turn, Disruption disruption) {
             this.turn = turn;
             this.disruption = disruption;
-            plannedNanos = strike.durationNanos();
+            isPause = disruption.kind() == Disruption.Kind.PAUSE;
+            victims =
+                    calls.nodes().stream()
+                            .filter(node -> disruption.victims().contains(node.name()))
+                            .toList();
         }
 
         @Override
         public CompletableFuture<Void> runBeforeStrike() {
-            return turn.takeKeys();
+            return turn.takeRounds().thenCompose(taken -> warmUp());
+        }
+
+        private CompletableFuture<Void> warmUp() {
+            PreparedRounds rounds = turn.rounds().orElse(null);
+            if (rounds == null || victims.isEmpty() || !turn.isHeld) {
+                return completedFuture(null);
+            }
+            // Without clients of its own, the probe would wait behind the load.
+            calls.keys.borrowed.pauseLoad(calls.clientsPerNode() == 0);
+            CompletableFuture<?>[] reads =
+                    victims.stream()
+                            .map(node -> rounds.warmUp(node, calls))
+                            .toArray(CompletableFuture[]::new);
+            return recovery.delayStrikesUntil(CompletableFuture.allOf(reads), load);
+        }
+
+        private Optional<NodeId> findIsolatedLeader() {
+            return choice.guessLeaders(recorder.lastStruckLeader()).stream()
+                    .filter(victims::contains)
+                    .findFirst();
         }
 
         @Override
         public void beginDuringStrike() {
             inForceNanos = load.nanos();
-            List<NodeId> nodes = calls.nodes();
-            victims =
-                    nodes.stream()
-                            .filter(node -> disruption.victims().contains(node.name()))
-                            .toList();
-            ProbeKeys keys = turn.keys().orElse(null);
-            if (keys == null || victims.isEmpty()) {
+            PreparedRounds rounds = turn.rounds().orElse(null);
+            if (rounds == null || victims.isEmpty()) {
                 return;
             }
-            Optional<NodeId> isolatedLeader =
-                    guessLeaders(recorder.lastStruckLeader()).stream()
-                            .filter(victims::contains)
-                            .findFirst();
+            Optional<NodeId> isolatedLeader = findIsolatedLeader();
             hitsLeader = isolatedLeader.isPresent();
-            probe =
+            calls.keys.borrowed.useUnchanged();
+            var unused = load.over().runAfterEither(lifted, () -> lifted.complete(null));
+            IsolationProbe running =
                     new IsolationProbe(
                             calls,
-                            keys,
+                            rounds,
                             isolatedLeader.orElse(victims.getFirst()),
-                            nodes.stream().filter(node -> !victims.contains(node)).toList(),
-                            disruption.kind() == Disruption.Kind.PAUSE,
-                            spec.timeout().toNanos(),
-                            new LoadTime(load.scheduler(), lifted));
-            var unused = load.over().runAfterEither(lifted, () -> lifted.complete(null));
-            unused = probe.othersWrote.thenRun(this::noteFailover);
-            long lateNanos = plannedNanos - IsolationProbe.ANSWER_NANOS;
-            // A follower may need twice as long as the quickest one to miss its leader.
-            probe.begin(
-                    awaitsLateRound()
-                            ? Math.max(
-                                    lateNanos,
-                                    Math.max(
-                                            IsolationProbe.ANSWER_NANOS,
-                                            failoverNanos
-                                                    + Math.min(failoverNanos, MAX_EXTRA_NANOS)))
-                            : lateNanos);
+                            calls.nodes().stream().filter(node -> !victims.contains(node)).toList(),
+                            isPause,
+                            time);
+            probe = running;
+            unused =
+                    running.othersWrote
+                            .thenRun(this::noteFailover)
+                            .thenAccept(othersServed::complete);
+            answered =
+                    isPause
+                            ? othersServed
+                            : othersServed
+                                    .thenCompose(served ->
+                                            time.waitUntil(inForceNanos + computeLateNanos()))
+                                    .thenCompose(due -> running.runLateRound())
+                                    .thenAccept(isSent ->
+                                            turn.recordIfFinished(isSent && !time.isOver()));
         }
 
-        private boolean awaitsLateRound() {
-            return turn.awaitsFailover && !(hitsLeader && knowsLeader);
+        /// Returns how long after the beginning of the isolation the late round is sent: so late that its clients give up just before
+        /// the planned end, but not before the node can have missed its leader. A held strike also outlasts a follower that needs twice
+        /// as long as the quickest one, and a node that waits as long as a client does.
+        private long computeLateNanos() {
+            long plannedNanos = turn.strike.durationNanos() - calls.timeoutNanos - MARGIN_NANOS;
+            long neededNanos =
+                    turn.awaitsFailover
+                            ? Math.max(
+                                    failoverNanos + Math.min(failoverNanos, MAX_EXTRA_NANOS),
+                                    Math.min(calls.timeoutNanos, MAX_EXTRA_NANOS))
+                            : failoverNanos;
+            return Math.max(
+                    plannedNanos, Math.max(neededNanos, Reach.MIN_ISOLATION_NANOS) + MARGIN_NANOS);
         }
 
         private void noteFailover() {
             long tookNanos = load.nanos() - inForceNanos;
-            if (turn.awaitsFailover) {
+            if (turn.counts) {
                 failoverNanos = Math.max(failoverNanos, tookNanos);
-                if (tookNanos > SLOW_NANOS) {
-                    recovery.awaitAnswersBetweenStrikes();
-                }
+            }
+            if (turn.awaitsFailover && tookNanos > SLOW_NANOS) {
+                recovery.awaitAnswersBetweenStrikes();
             }
         }
 
@@ -205,39 +192,47 @@ final class Isolations {
             if (running == null) {
                 return completedFuture(null);
             }
-            int nodes = disruptions.nodes().size();
+            CompletableFuture<Void> done =
+                    turn.awaitsFailover && mayOthersServe()
+                            ? awaitAnswers(running)
+                            : completedFuture(null);
+            if (isPause) {
+                done =
+                        done.thenCompose(over -> running.queueRequests())
+                                .thenAccept(isSent ->
+                                        turn.recordIfFinished(isSent && othersServed.isDone()));
+            }
+            return recovery.delayStrikesUntil(done, load).thenRun(() -> lifted.complete(null));
+        }
+
+        private boolean mayOthersServe() {
             long remainingNodes =
                     disruptions.nodes().stream()
                             .filter(node ->
                                     !cluster.lost().contains(node)
                                             && !disruption.victims().contains(node.name()))
                             .count();
-            boolean mayFailOver =
-                    2 * remainingNodes > nodes
-                            && !needsEveryNode
-                            && !(hitsLeader && hasFixedLeader);
-            CompletableFuture<Void> done =
-                    turn.awaitsFailover && mayFailOver
-                            ? awaitAnswers(running)
-                            : completedFuture(null);
-            return recovery.delayStrikesUntil(done.thenCompose(over -> running.queueReads()), load)
-                    .thenRun(() -> lifted.complete(null));
+            return 2 * remainingNodes > disruptions.nodes().size()
+                    && !needsEveryNode
+                    && !(hitsLeader && choice.hasFixedLeader());
         }
 
+        /// Waits for the other nodes, up to a bound, and then for the isolated one.
         private CompletableFuture<Void> awaitAnswers(IsolationProbe running) {
             boolean elects = failover == Failover.AUTOMATIC;
             long boundNanos = elects ? Reach.FAILOVER_NANOS : Reach.UNDECLARED_FAILOVER_NANOS;
             return CompletableFuture.anyOf(
-                            running.othersWrote,
-                            load.waitUntil(inForceNanos + boundNanos + MARGIN_NANOS))
+                            othersServed, load.waitUntil(inForceNanos + boundNanos + MARGIN_NANOS))
                     .thenCompose(either -> {
-                        if (running.othersWrote.isDone()) {
-                            return awaitsLateRound() ? running.lateRound : running.firstRound;
+                        if (running.canDoWithoutOtherChanges()) {
+                            othersServed.complete(null);
+                        }
+                        if (othersServed.isDone()) {
+                            return answered.runAfterEither(load.over(), () -> {});
                         }
                         if (!elects) {
-                            needsEveryNode = knowsLeader ? !hitsLeader : !possibleLeaders.isEmpty();
-                            hasFixedLeader = true;
-                            possibleLeaders = victims;
+                            needsEveryNode = knowsLeader ? !hitsLeader : choice.hasSeenNoFailover();
+                            choice.noteNoFailover(victims);
                         }
                         return completedFuture(null);
                     });

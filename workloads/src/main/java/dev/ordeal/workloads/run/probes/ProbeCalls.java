@@ -7,15 +7,22 @@ import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.workloads.plan.LoadPlan;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.run.clients.Clients;
+import dev.ordeal.workloads.run.control.LoadTime;
 import dev.ordeal.workloads.run.control.Polling;
 import dev.ordeal.workloads.run.keys.RunKeys;
+import dev.ordeal.workloads.workload.Mistakes;
+import dev.ordeal.workloads.workload.ProbeKeys;
+import dev.ordeal.workloads.workload.ProbeRound;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 
@@ -27,12 +34,19 @@ final class ProbeCalls {
     final Workload workload;
     final RunKeys keys;
     final Polling polling;
+
+    /// How long a client waits for an answer.
+    final long timeoutNanos;
+
+    private final Set<String> lacking;
     private final Cluster cluster;
     private final Clients clients;
     private int usedValues;
 
-    ProbeCalls(Workload workload, Cluster cluster, Clients clients, RunKeys keys) {
-        this.workload = workload;
+    ProbeCalls(RunSpec spec, Cluster cluster, Clients clients, RunKeys keys) {
+        this.workload = spec.workload();
+        this.lacking = spec.lacking();
+        this.timeoutNanos = spec.operationTimeout().toNanos();
         this.cluster = cluster;
         this.clients = clients;
         this.keys = keys;
@@ -44,14 +58,24 @@ final class ProbeCalls {
         return LoadPlan.valueOfProbe(usedValues++);
     }
 
-    /// Makes a change of this key with a new value. A workload may choose another key for it.
-    Operation newChange(String key) {
-        return workload.change(key, takeValue());
+    /// Plans a round of a strike's probe on these keys.
+    ProbeRound planRound(ProbeKeys freeKeys) {
+        return Mistakes.planRound(workload, lacking, freeKeys, this::takeValue);
     }
 
-    /// The read of the key that a change has gone to; empty if the workload has no operation that only reads.
-    Optional<Operation> readAfter(Operation change) {
-        return workload.read(workload.keys(change).getFirst()).filter(Operation::reads);
+    /// Whether Ordeal knows what the operations of the workload do.
+    boolean knowsOperations() {
+        return Mistakes.isBuiltIn(workload);
+    }
+
+    /// The number of clients that probes have for themselves at each node; 0 if they share those of the load.
+    int clientsPerNode() {
+        return clients.pool.probeClientsPerNode();
+    }
+
+    /// Whether a node has decided on an operation, even if its condition did not hold.
+    static boolean isServed(Completion completion) {
+        return completion instanceof Completion.Ok || completion instanceof Completion.Refused;
     }
 
     /// The nodes that take clients, beginning with the one that has last acknowledged a change.
@@ -79,6 +103,44 @@ final class ProbeCalls {
                             });
                     return ended;
                 });
+    }
+
+    /// Sends an operation if the node has a free client, and returns whether it had.
+    boolean sendNow(NodeId node, Operation operation, Consumer<Completion> onEnd) {
+        return sendNow(node, operation).map(ended -> ended.thenAccept(onEnd)).isPresent();
+    }
+
+    /// Sends an operation as soon as the node has a free client, unless this time is over first. Completes with whether it did, when
+    /// the operation has ended. One that the node does not serve needs no answer, and counts as sent.
+    CompletableFuture<Boolean> sendWhenFree(NodeId node, Operation operation, LoadTime time) {
+        if (time.isOver() || !cluster.serves(node, operation.f())) {
+            return completedFuture(!time.isOver());
+        }
+        return sendNow(node, operation)
+                .map(ended -> ended.thenApply(completion -> true))
+                .orElseGet(() ->
+                        polling.pause().thenCompose(later -> sendWhenFree(node, operation, time)));
+    }
+
+    /// Sends operations one after the other, and completes with whether the node serves them. A user's operation may fail for its
+    /// arguments, and so may ours on a key of the load, so one answer is enough there.
+    CompletableFuture<Boolean> sendInTurn(NodeId node, List<Operation> operations) {
+        boolean mayFail = !knowsOperations() || !keys.hasFreshProbeKeys();
+        List<Operation> served = new ArrayList<>();
+        return allInTurn(
+                        operations,
+                        operation ->
+                                send(node, operation)
+                                        .thenApply(completion -> {
+                                            if (!isServed(completion)) {
+                                                return mayFail
+                                                        && completion instanceof Completion.Failed;
+                                            }
+                                            keys.noteProbed(operation);
+                                            served.add(operation);
+                                            return true;
+                                        }))
+                .thenApply(ended -> ended && served.isEmpty() == operations.isEmpty());
     }
 
     /// Sends an operation as soon as the node has a free client.

@@ -2,32 +2,45 @@ package dev.ordeal.workloads.run.probes;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.ordeal.checker.reach.ProbeEvents;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.plan.ProbePlan;
 import dev.ordeal.workloads.run.clients.RecoveryWait;
 import dev.ordeal.workloads.run.control.LoadTime;
+import dev.ordeal.workloads.run.recording.Recorder;
+import dev.ordeal.workloads.workload.Mistakes;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the probes of strikes one at a time. Each takes the prepared keys, reads its changes back after healing, and prepares the
-/// keys for the next one.
+/// Runs the probes of strikes one at a time. Each takes prepared keys, and reads its changes back after healing. Fresh keys are
+/// prepared as soon as the previous probe has ended. Keys of the load are only borrowed right before a held strike.
 final class ProbeTurns {
     private final ProbeCalls calls;
+    private final Recorder recorder;
     private final RecoveryWait recovery;
     private final LoadTime load;
     private final boolean isRealTime;
 
-    /// The keys for the next probe. They are prepared when the previous probe has ended.
-    private CompletableFuture<Optional<ProbeKeys>> nextKeys = completedFuture(Optional.empty());
+    /// The rounds for the next probe, if it has fresh keys.
+    private CompletableFuture<Optional<PreparedRounds>> nextRounds =
+            completedFuture(Optional.empty());
 
     /// Completes when the current probe has ended, with its reads after healing.
     private CompletableFuture<Void> current = completedFuture(null);
 
-    ProbeTurns(ProbeCalls calls, RecoveryWait recovery, LoadTime load, boolean isRealTime) {
+    ProbeTurns(
+            ProbeCalls calls,
+            Recorder recorder,
+            RecoveryWait recovery,
+            LoadTime load,
+            boolean isRealTime) {
         this.calls = calls;
+        this.recorder = recorder;
         this.recovery = recovery;
         this.load = load;
         this.isRealTime = isRealTime;
@@ -35,78 +48,109 @@ final class ProbeTurns {
 
     /// Prepares the keys of the first probe, within this time.
     CompletableFuture<Void> prepareFirstKeys(long limitNanos) {
-        prepareKeys(calls.polling.patience(limitNanos));
-        return nextKeys.thenAccept(keys -> {});
+        prepareFreshKeys(calls.polling.patience(limitNanos));
+        return nextRounds.thenAccept(rounds -> {});
     }
 
-    private void prepareKeys(LongPredicate isOver) {
-        nextKeys = ProbeKeys.prepare(calls, isOver.or(now -> load.isOver()));
+    private void prepareFreshKeys(LongPredicate isOver) {
+        if (calls.keys.hasFreshProbeKeys()) {
+            nextRounds = PreparedRounds.prepare(calls, isOver.or(now -> load.isOver()));
+        }
+    }
+
+    private LongPredicate newRecoveryLimit() {
+        return calls.polling.patience(Reach.FAILOVER_NANOS).or(now -> load.isOver());
     }
 
     /// Whether a probe could begin without waiting.
     boolean isFree() {
-        return current.isDone() && nextKeys.isDone();
+        return calls.keys.hasFreshProbeKeys() && current.isDone() && nextRounds.isDone();
     }
 
     /// Delays the strikes until the current probe has ended, and the next keys are prepared.
     CompletableFuture<Void> awaitFree() {
-        return recovery.delayStrikesUntil(awaitKeys(current).thenAccept(keys -> {}), load);
+        return recovery.delayStrikesUntil(awaitRounds(current).thenAccept(rounds -> {}), load);
     }
 
-    /// Completes with the keys that are prepared when this probe has ended.
-    private CompletableFuture<Optional<ProbeKeys>> awaitKeys(CompletableFuture<Void> probe) {
+    /// Completes with the rounds that are prepared when this probe has ended.
+    private CompletableFuture<Optional<PreparedRounds>> awaitRounds(CompletableFuture<Void> probe) {
         return probe.isDone()
-                ? nextKeys
+                ? nextRounds
                 : probe.runAfterEither(load.waitFor(Reach.FAILOVER_NANOS), () -> {})
-                        .thenCompose(free -> nextKeys);
+                        .thenCompose(free -> nextRounds);
     }
 
-    /// Begins the turn of a probe, which follows the current one.
-    ///
-    /// @param awaitsFailover whether its strike lasts until the other nodes have taken over
-    Turn begin(boolean isHeld, boolean awaitsFailover) {
-        Turn turn = new Turn(isHeld, awaitsFailover, current);
+    /// Begins the turn of a strike's probe, which follows the current one.
+    Turn begin(Strike strike, ProbePlan plan) {
+        Turn turn = new Turn(strike, plan, current);
         current = turn.ended;
         return turn;
     }
 
     /// The time of one probe, from before its strike until its changes were read back.
     final class Turn {
+        final Strike strike;
         final boolean isHeld;
+
+        /// Whether its strike lasts until the other nodes have taken over, and the isolated node has answered.
         final boolean awaitsFailover;
+
+        /// Whether the verdict may rely on this probe. One that only takes what time its strike leaves can end before a mistake
+        /// shows, so it counts only if the user's pace allows no other.
+        final boolean counts;
+
         private final CompletableFuture<Void> previous;
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
-        private @Nullable ProbeKeys keys;
+        private @Nullable PreparedRounds rounds;
 
-        private Turn(boolean isHeld, boolean awaitsFailover, CompletableFuture<Void> previous) {
-            this.isHeld = isHeld;
-            this.awaitsFailover = awaitsFailover;
+        private Turn(Strike strike, ProbePlan plan, CompletableFuture<Void> previous) {
+            this.strike = strike;
+            this.isHeld = plan.holds(strike);
+            this.awaitsFailover = isHeld && plan.awaitsFailover();
+            this.counts = isHeld || !plan.awaitsFailover();
             this.previous = previous;
         }
 
-        /// Empty until the keys are taken, and if the cluster did not answer before the strike.
-        Optional<ProbeKeys> keys() {
-            return Optional.ofNullable(keys);
+        /// Empty until the rounds are taken, and if the cluster did not answer before the strike.
+        Optional<PreparedRounds> rounds() {
+            return Optional.ofNullable(rounds);
         }
 
-        CompletableFuture<Void> takeKeys() {
+        CompletableFuture<Void> takeRounds() {
             CompletableFuture<Void> taken =
-                    awaitKeys(previous).thenAccept(prepared -> keys = prepared.orElse(null));
+                    awaitRounds(previous)
+                            .thenCompose(prepared ->
+                                    calls.keys.hasFreshProbeKeys()
+                                            ? completedFuture(prepared)
+                                            : PreparedRounds.prepare(calls, newRecoveryLimit()))
+                            .thenAccept(prepared -> rounds = prepared.orElse(null));
             return recovery.delayStrikesUntil(taken, load);
+        }
+
+        /// Records that the probe has sent all its requests, and that none is open.
+        void recordIfFinished(boolean isFinished) {
+            if (isFinished && counts) {
+                recorder.annotate(now -> ProbeEvents.finished(now, strike.id()));
+            }
         }
 
         /// Reads the keys of these changes, which also waits for the cluster to recover. In real time the strikes do that by themselves.
         CompletableFuture<Void> finish(List<Operation> changes) {
-            LongPredicate isOver =
-                    calls.polling.patience(Reach.FAILOVER_NANOS).or(now -> load.isOver());
+            calls.keys.borrowed.pauseLoad(false);
+            changes.forEach(calls.keys::requireFinalRead);
+            LongPredicate isOver = newRecoveryLimit();
+            List<String> keys =
+                    changes.stream()
+                            .flatMap(change -> calls.workload.keys(change).stream())
+                            .distinct()
+                            .toList();
             CompletableFuture<Void> recovered =
-                    ProbeCalls.allInTurn(
-                                    changes,
-                                    change -> readBack(change, isOver).thenApply(read -> true))
+                    ProbeCalls.allInTurn(keys, key -> readBack(key, isOver))
                             .thenCompose(read -> {
-                                prepareKeys(isOver);
+                                calls.keys.borrowed.release();
+                                prepareFreshKeys(isOver);
                                 ended.complete(null);
-                                return nextKeys;
+                                return nextRounds;
                             })
                             .thenAccept(prepared -> {});
             return awaitsFailover && !isRealTime
@@ -114,26 +158,20 @@ final class ProbeTurns {
                     : completedFuture(null);
         }
 
-        private CompletableFuture<Void> readBack(Operation change, LongPredicate isOver) {
-            calls.keys.requireFinalRead(change);
-            Optional<Operation> read = calls.readAfter(change);
-            if (read.isEmpty() && calls.workload.read(change.requiredKey()).isPresent()) {
-                // A queue is read at the end. A dequeue without an answer would excuse a loss.
-                return completedFuture(null);
-            }
+        /// Reads a key at one node after the other, and completes with whether one answered in time.
+        private CompletableFuture<Boolean> readBack(String key, LongPredicate isOver) {
             return calls.tryNodes(
                             isOver,
                             node ->
-                                    calls.sendAll(
+                                    calls.sendInTurn(
                                             node,
-                                            List.of(
-                                                    read.orElseGet(() ->
-                                                            calls.newChange(
-                                                                    change.requiredKey())))))
-                    .thenAccept(answered -> {
-                        if (answered) {
-                            calls.keys.noteReadBack(change);
+                                            Mistakes.planReadBack(
+                                                    calls.workload, key, calls::takeValue)))
+                    .thenApply(isAnswered -> {
+                        if (isAnswered) {
+                            calls.keys.noteReadBack(key);
                         }
+                        return isAnswered;
                     });
         }
     }

@@ -34,7 +34,7 @@ public final class Probes {
         if (!scenario.rules().probes().sendsProbes()) {
             return;
         }
-        ProbeCalls calls = new ProbeCalls(scenario.spec().workload(), cluster, clients, keys);
+        ProbeCalls calls = new ProbeCalls(scenario.spec(), cluster, clients, keys);
         ProbePlanner planner = new ProbePlanner(scenario);
         start = new StartProbe(calls, scenario.spec().lacking());
         if (planner.probesStrikes() && !scenario.strikes().isEmpty()) {
@@ -45,6 +45,9 @@ public final class Probes {
 
     /// Sends the first probe, and prepares the keys of the next. Call it when the cluster has given its first answers.
     public CompletableFuture<Void> runBeforeLoad() {
+        if (strikes != null) {
+            strikes.keepKeysUnchanged();
+        }
         return (start == null ? CompletableFuture.<Void>completedFuture(null) : start.run())
                 .thenCompose(probed -> strikes == null ? completedFuture(null) : strikes.prepare());
     }

@@ -3,9 +3,11 @@ package dev.ordeal.workloads.run.probes;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.reach.Disruption;
+import dev.ordeal.checker.reach.ProbeEvents;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Course;
+import dev.ordeal.nemesis.fault.DefinedFault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Disruptions;
 import dev.ordeal.workloads.plan.ProbePlan;
@@ -28,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 /// strike leaves them. A [held strike][ProbePlan#heldStrikes] waits for its probe instead, and the following strikes wait for it.
 final class StrikeProbes implements StrikeProber {
     private final RunSpec spec;
+    private final List<Strike> planned;
     private final Cluster cluster;
     private final ProbeCalls calls;
     private final RecoveryWait recovery;
@@ -36,7 +39,10 @@ final class StrikeProbes implements StrikeProber {
     private final boolean hasReplicas;
     private final ProbeTurns turns;
     private final Isolations isolations;
+    private final StrikeQueue queue = new StrikeQueue();
+    private final Recorder recorder;
     private ProbePlan plan;
+    private int heldCrashes;
 
     /// The ids of the held strikes that are in the plan and not over.
     private final Set<Integer> pending = new HashSet<>();
@@ -50,18 +56,30 @@ final class StrikeProbes implements StrikeProber {
             RecoveryWait recovery,
             LoadTime load) {
         this.spec = scenario.spec();
+        this.planned = scenario.strikes();
         this.plan = scenario.rules().probes();
         this.cluster = cluster;
+        this.recorder = recorder;
         this.calls = calls;
         this.recovery = recovery;
         this.load = load;
         this.disruptions = new Disruptions(spec.services().nodes());
         this.hasReplicas = planner.hasReplicas();
-        this.turns = new ProbeTurns(calls, recovery, load, spec.cluster().isRealTime());
+        this.turns = new ProbeTurns(calls, recorder, recovery, load, spec.cluster().isRealTime());
         this.isolations = new Isolations(spec, planner, cluster, recorder, calls, recovery, load);
-        scenario.strikes().stream()
-                .filter(this::isHeld)
-                .forEach(strike -> pending.add(strike.id()));
+        planned.stream().filter(this::isHeld).forEach(strike -> pending.add(strike.id()));
+    }
+
+    /// Keeps a key of the load without data for each held strike that isolates a node, unless probes have fresh keys.
+    void keepKeysUnchanged() {
+        if (hasReplicas && !calls.keys.hasFreshProbeKeys()) {
+            long isolations =
+                    planned.stream()
+                            .filter(strike ->
+                                    isHeld(strike) && disruptions.canIsolate(strike.fault()))
+                            .count();
+            calls.keys.borrowed.keepUnchanged(Math.toIntExact(isolations));
+        }
     }
 
     /// Prepares the keys of the first probe. Call it before the load.
@@ -81,6 +99,7 @@ final class StrikeProbes implements StrikeProber {
 
     @Override
     public void noteOver(Strike strike) {
+        queue.leave(strike);
         // The load goes on for a moment, so that each node can answer again.
         var unused =
                 load.waitFor(pending.contains(strike.id()) ? Strikes.REST_NANOS : 0)
@@ -88,22 +107,36 @@ final class StrikeProbes implements StrikeProber {
     }
 
     private boolean isHeld(Strike strike) {
-        return plan.heldStrikes().contains(strike.id());
+        return plan.holds(strike);
     }
 
     @Override
     public CompletableFuture<Void> awaitTurn(Strike strike) {
-        return isHeld(strike) ? turns.awaitFree() : completedFuture(null);
+        // The user's pace and a schedule keep their overlaps.
+        boolean takesTurn =
+                plan.awaitsFailover() && strike.course() == null && !strike.fault().isBackground();
+        CompletableFuture<Void> turn =
+                takesTurn ? queue.enter(strike, isHeld(strike)) : completedFuture(null);
+        return (turn.isDone() ? turn : turn.runAfterEither(load.over(), () -> {}))
+                .thenCompose(due -> isHeld(strike) ? turns.awaitFree() : completedFuture(null));
     }
 
     @Override
     public Course aim(Strike strike, Course drawn, Optional<NodeId> leader) {
-        return isHeld(strike) && hasReplicas ? isolations.aim(strike, drawn, leader) : drawn;
+        if (!isHeld(strike) || !hasReplicas) {
+            return drawn;
+        }
+        boolean hasLaterStrike =
+                planned.stream()
+                        .filter(other ->
+                                isHeld(other) && other.fault().kind().equals(strike.fault().kind()))
+                        .anyMatch(other -> other.atNanos() > strike.atNanos());
+        return isolations.choice.aim(strike, drawn, leader, hasLaterStrike);
     }
 
     @Override
-    public StrikeProbe attachTo(Strike strike, Course course) {
-        Disruption disruption = disruptions.classify(strike.fault(), course).orElse(null);
+    public StrikeProbe attachTo(Strike strike, Course course, Optional<NodeId> leader) {
+        Disruption disruption = disruptions.classify(strike.fault(), course, leader).orElse(null);
         boolean isHeld = isHeld(strike);
         boolean isReady = turns.isFree() && strike.moment() == null && strike.trigger() == null;
         if (disruption == null
@@ -111,9 +144,14 @@ final class StrikeProbes implements StrikeProber {
                 || !(isReady || isHeld)) {
             return StrikeProbe.NONE;
         }
-        ProbeTurns.Turn turn = turns.begin(isHeld, isHeld && plan.awaitsFailover());
-        return disruption.kind().isolates()
-                ? isolations.newProbe(turn, strike, disruption)
-                : new CrashProbe(turn, cluster, calls, recovery, load);
+        if (strike.fault() instanceof DefinedFault) {
+            recorder.annotate(now -> ProbeEvents.disrupts(now, strike.id(), disruption));
+        }
+        ProbeTurns.Turn turn = turns.begin(strike, plan);
+        if (disruption.kind().isolates()) {
+            return isolations.newProbe(turn, disruption);
+        }
+        heldCrashes += isHeld ? 1 : 0;
+        return new CrashProbe(turn, cluster, calls, recovery, load, spec.seed() + heldCrashes);
     }
 }

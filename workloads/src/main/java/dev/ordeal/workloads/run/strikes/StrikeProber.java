@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 public interface StrikeProber {
     StrikeProber NONE = new StrikeProber() {};
 
-    /// Completes when a strike that is due may choose its nodes. A held one first waits for the previous probe, which may have changed
+    /// Completes when a strike that is due may choose its nodes. A held one first waits for the earlier strikes and their probes, which may have changed
     /// the leader.
     default CompletableFuture<Void> awaitTurn(Strike strike) {
         return CompletableFuture.completedFuture(null);
@@ -23,7 +23,7 @@ public interface StrikeProber {
     }
 
     /// Returns the probe for a strike that is about to begin.
-    default StrikeProbe attachTo(Strike strike, Course course) {
+    default StrikeProbe attachTo(Strike strike, Course course, Optional<NodeId> leader) {
         return StrikeProbe.NONE;
     }
 

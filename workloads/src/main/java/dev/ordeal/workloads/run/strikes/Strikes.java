@@ -466,7 +466,7 @@ public final class Strikes {
             return skip(strike, "it would hit the container of the test drivers");
         }
         made.add(strike.resolved(scheduler.nanos() - startedNanos, course));
-        StrikeProbe probe = prober.attachTo(strike, course);
+        StrikeProbe probe = prober.attachTo(strike, course, Optional.ofNullable(leader));
         CompletableFuture<Void> ready = probe.runBeforeStrike();
         boolean waits = !ready.isDone();
         return ready.thenCompose(due ->
@@ -549,7 +549,9 @@ public final class Strikes {
                     meter.noteInForce();
                     recorder.recordInjected(strike, injection);
                     firstInForce.complete(null);
-                    strikeProbe.beginDuringStrike();
+                    if (!(injection instanceof Injection.Steps)) {
+                        strikeProbe.beginDuringStrike();
+                    }
                     if (cluster.countsHits(injection)) {
                         return load.waitUntil(began + percentOfDuration(strike, step.to()))
                                 .thenCompose(over -> cluster.probe(injection, true));
@@ -560,6 +562,10 @@ public final class Strikes {
                     recorder.recordProbe(strike, probe);
                     if (probe.asExpected()) {
                         effective.add(strike.id());
+                        if (injection instanceof Injection.Steps) {
+                            // Such a fault is in force only now that its steps have ended.
+                            strikeProbe.beginDuringStrike();
+                        }
                     }
                     // Steps may have waited for their turn, and take time themselves.
                     long from = injection instanceof Injection.Steps ? scheduler.nanos() : began;

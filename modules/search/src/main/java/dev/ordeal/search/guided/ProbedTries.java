@@ -1,0 +1,91 @@
+package dev.ordeal.search.guided;
+
+import dev.ordeal.checker.reach.Mistake;
+import dev.ordeal.checker.reach.RequestedFault;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.search.Rng;
+import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.FaultRequests;
+import dev.ordeal.workloads.plan.Goals;
+import dev.ordeal.workloads.plan.ProbePlanner;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.ExitCode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/// Gives the search of a replicated system a try that is a plain run with probes, so that it makes the same promise as `ordeal run`.
+/// It comes before the tries with drawn faults, and again in a later generation while a required mistake has had no opportunity.
+final class ProbedTries {
+    private static final int MAX_TRIES = 4;
+
+    private final Swarm swarm;
+    private final List<Integer> tries = new ArrayList<>();
+
+    /// The ids of the mistakes that a probed try has tested, and of those for which it has shown that the system has no opportunity.
+    private final Set<String> tested = new HashSet<>();
+
+    private final Set<String> waived = new HashSet<>();
+
+    ProbedTries(Swarm swarm) {
+        this.swarm = swarm;
+    }
+
+    /// Makes this try a probed one, unless none is needed any more.
+    void assignIfNeeded(int index, Space space, int nodes) {
+        if (tries.size() < MAX_TRIES
+                && !listRequired(space, nodes).stream().allMatch(this::isTested)) {
+            tries.add(index);
+        }
+    }
+
+    boolean includes(int index) {
+        return tries.contains(index);
+    }
+
+    /// Plans a short load, with only the strikes that its probes need.
+    Scenario plan(int index, Space space, int nodes) {
+        Scenario calm =
+                swarm.planPlainRun(nodes, Rng.of(space.base().seed(), index).seed())
+                        .withRules(space.rules());
+        Scenario probed =
+                new ProbePlanner(calm.with(calm.spec().with(space.faults(nodes)), calm.plan()))
+                        .addProbes(
+                                Objects.requireNonNullElse(space.pace(), FaultPace.USUAL),
+                                space.fixed().contains(Space.Part.KEYS));
+        List<Fault> faults = probed.strikes().stream().map(Strike::fault).distinct().toList();
+        List<RequestedFault> entries =
+                faults.stream()
+                        .flatMap(fault -> Goals.requested(fault.text(), List.of(fault)).stream())
+                        .toList();
+        return probed.with(
+                probed.spec().with(faults),
+                probed.plan().requesting(new FaultRequests(entries, /* mayAddStrikes= */ false)));
+    }
+
+    /// Takes the result of any try. One without a verdict may have left its opportunities unchecked.
+    void learn(Observation seen) {
+        if (seen.result() != ExitCode.UNDECIDED) {
+            tested.addAll(Objects.requireNonNullElse(seen.measurements().counted(), List.of()));
+            waived.addAll(seen.measurements().waivedMistakes());
+        }
+    }
+
+    boolean isTested(Mistake mistake) {
+        return tested.contains(mistake.id());
+    }
+
+    /// Lists the mistakes without whose opportunity the search is not valid. A search around a finding only looks for that one.
+    List<Mistake> listRequired(Space space, int nodes) {
+        if (space.around() != null || Space.isApplication(space.base())) {
+            return List.of();
+        }
+        return new ProbePlanner(plan(0, space, nodes))
+                .listPlannedMistakes().stream()
+                        .filter(mistake -> !waived.contains(mistake.id()))
+                        .toList();
+    }
+}

@@ -1,0 +1,108 @@
+package dev.ordeal.workloads.run.probes;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.fault.Course;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.plan.Disruptions;
+import dev.ordeal.workloads.plan.RunSpec;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Chooses the node that a held strike isolates.
+final class VictimChoice {
+    private final Disruptions disruptions;
+    private final ProbeCalls calls;
+    private final boolean knowsLeader;
+
+    /// The nodes in the order in which they are isolated as followers. It begins with the next node for the next seed, so that a
+    /// series of seeds finds a mistake that only one node makes.
+    private final List<NodeId> followerOrder;
+
+    /// How often each node was isolated as a follower or, if the leader is unknown, at all.
+    private final Map<NodeId, Integer> isolations = new HashMap<>();
+
+    /// The number of held strikes so far, by the kind of their fault.
+    private final Map<String, Integer> strikesByKind = new HashMap<>();
+
+    /// Whether nobody takes over from the leader, so that only followers are worth isolating for long.
+    private boolean hasFixedLeader;
+
+    /// The nodes during whose isolation nobody took over. If the system does not tell its leader, one of them is the fixed leader.
+    private List<NodeId> possibleLeaders = List.of();
+
+    VictimChoice(
+            RunSpec spec,
+            Disruptions disruptions,
+            ProbeCalls calls,
+            boolean knowsLeader,
+            boolean hasFixedLeader) {
+        this.disruptions = disruptions;
+        this.calls = calls;
+        this.knowsLeader = knowsLeader;
+        this.hasFixedLeader = hasFixedLeader;
+        followerOrder = new ArrayList<>(spec.services().clientNodes());
+        Collections.rotate(followerOrder, -Math.floorMod(spec.seed(), followerOrder.size()));
+    }
+
+    /// Aims the first held strike of a kind at the leader, and the next two at followers. Added strikes take both in turn. If the
+    /// leader is unknown, all nodes take turns, beginning with the one that has last acknowledged a change.
+    ///
+    /// @param hasLaterStrike whether another held strike of its kind follows
+    Course aim(Strike strike, Course drawn, Optional<NodeId> leader, boolean hasLaterStrike) {
+        int turn = strikesByKind.merge(strike.fault().kind(), 1, Integer::sum);
+        List<NodeId> leaders = guessLeaders(leader);
+        // The first follower of this seed may lead. It is deposed, and the later strike gets it.
+        boolean isLeadersTurn =
+                turn == 1
+                        || (turn > 3 && turn % 2 == 0)
+                        || (turn == 2
+                                && hasLaterStrike
+                                && leaders.contains(followerOrder.getFirst()));
+        boolean hitsLeader =
+                strike.fault().aimsAtTheLeader()
+                        || (isLeadersTurn
+                                && !hasFixedLeader
+                                && disruptions
+                                        .aimAt(leaders.getFirst(), strike.fault(), leader, 0)
+                                        .isPresent());
+        boolean hasRoles = knowsLeader || hasFixedLeader;
+        NodeId victim =
+                (hasRoles ? followerOrder : calls.nodes())
+                        .stream()
+                                .filter(node -> !hasRoles || leaders.contains(node) == hitsLeader)
+                                .min(Comparator.comparing(node -> isolations.getOrDefault(node, 0)))
+                                .orElse(leaders.getFirst());
+        if (!hasRoles || !hitsLeader) {
+            isolations.merge(victim, 1, Integer::sum);
+        }
+        return disruptions.aimAt(victim, strike.fault(), leader, strike.choice()).orElse(drawn);
+    }
+
+    /// Returns the leader that the system names, else the nodes that nobody has replaced, else the one that has last acknowledged a
+    /// change. The last guess is the weakest, because followers may forward changes.
+    List<NodeId> guessLeaders(Optional<NodeId> named) {
+        if (knowsLeader && named.isPresent()) {
+            return List.of(named.get());
+        }
+        return possibleLeaders.isEmpty() ? List.of(calls.nodes().getFirst()) : possibleLeaders;
+    }
+
+    /// Notes that no other node served while these were isolated.
+    void noteNoFailover(List<NodeId> isolated) {
+        hasFixedLeader = true;
+        possibleLeaders = isolated;
+    }
+
+    boolean hasSeenNoFailover() {
+        return !possibleLeaders.isEmpty();
+    }
+
+    boolean hasFixedLeader() {
+        return hasFixedLeader;
+    }
+}
