@@ -37,7 +37,7 @@ final class AllMutantsTest {
                                         new MutantRun(
                                                 mutant,
                                                 workloads.get(turn % workloads.size()),
-                                                mutant.faults,
+                                                mutant.faults(),
                                                 setting,
                                                 turn + 1)));
             }
@@ -49,6 +49,7 @@ final class AllMutantsTest {
     private static List<String> findRuns(
             List<MutantRun> runs, BiPredicate<MutantRun, Judgement> isOfInterest) {
         return runs.parallelStream()
+                .filter(MutantRun::isPossible)
                 .flatMap(run -> {
                     Judgement judgement = run.run();
                     Verdict verdict = judgement.verdict();
@@ -74,11 +75,7 @@ final class AllMutantsTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DEFAULTS")
     void noMutantIsValidWhileTheVerdictClaimsToHaveTestedItsMistake(Setting setting) {
         List<MutantRun> runs = listRuns(setting, mutant -> Math.min(2, mutant.workloads().size()));
-        // Followers that refuse forward nothing.
-        runs.removeIf(run ->
-                run.mutant().mistake == null
-                        || (setting == Setting.FOLLOWERS_REFUSE
-                                && run.mutant() == Mutant.FORWARDED_CAS_LOSES_CONDITION));
+        runs.removeIf(run -> run.mutant().mistake() == null);
 
         assertThat(
                         findRuns(
@@ -86,6 +83,37 @@ final class AllMutantsTest {
                                 (run, judgement) ->
                                         judgement.verdict() instanceof Verdict.Valid
                                                 && run.claimsToHaveTestedMutant(judgement)))
+                .isEmpty();
+    }
+
+    /// Each generated mutant of all nodes runs with each of its workloads, under the settings in turn.
+    @Test
+    void noGeneratedMutantIsValidWhileTheVerdictClaimsToHaveTestedItsMistake() {
+        List<Setting> settings = List.of(Setting.values());
+        List<MutantRun> runs = new ArrayList<>();
+        for (Shortcut mutant : Shortcut.all()) {
+            for (String workload : mutant.node() == 0 ? mutant.workloads() : List.<String>of()) {
+                long seed = Long.getLong("mutants.seed", 1) + runs.size();
+                Setting setting = settings.get(Math.floorMod(seed, settings.size()));
+                runs.add(new MutantRun(mutant, workload, mutant.faults(), setting, seed));
+            }
+        }
+
+        assertThat(
+                        runs.parallelStream()
+                                .filter(MutantRun::isPossible)
+                                .filter(MutantRun::passesWithTick))
+                .isEmpty();
+    }
+
+    @Test
+    void probesOfOwnOperationsFindEachGeneratedMutantOfARegister() {
+        assertThat(Shortcut.all())
+                .filteredOn(mutant -> mutant.node() == 0 && mutant.workloads().contains("register"))
+                .map(mutant ->
+                        new MutantRun(
+                                mutant, "register", mutant.faults(), Setting.OWN_OPERATIONS, 1))
+                .filteredOn(run -> run.runOnlyProbes().violated().isEmpty())
                 .isEmpty();
     }
 

@@ -4,19 +4,14 @@ import dev.ordeal.checker.reach.Mistake;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A variant of the [MutantStore] that makes one mistake whenever it can. The first ones are mistakes of replication, which
-/// [RaftNode] makes. The others are one wrong branch of an operation each, in [StoreData].
-enum Mutant {
+/// A variant of the [MutantStore] that makes one mistake whenever it can. The first ones are mistakes of replication that no [Shortcut]
+/// covers, which [RaftNode] makes. The others are one wrong branch of an operation each, in [StoreData].
+public enum Mutant implements Flaw {
     NONE(null, "", ""),
 
     READ_RETURNS_PREVIOUS(Mistake.STALE_READ, "none", Names.LINEARIZABLE),
     FOLLOWER_READS_LOCALLY(Mistake.STALE_READ, "none", "register"),
-    LONELY_FOLLOWER_READS(Mistake.ISOLATED_READ, "partition", Names.LINEARIZABLE),
-    LEADER_READS_LOCALLY(Mistake.DEPOSED_READ, "partition", Names.LINEARIZABLE),
     PAUSED_LEADER_READS_LOCALLY(Mistake.DEPOSED_READ, "pause", "register"),
-    LONELY_FOLLOWER_WRITES(Mistake.ISOLATED_WRITE, "partition", Names.DURABLE),
-    LEADER_ACKNOWLEDGES_AT_ONCE(Mistake.UNREPLICATED_WRITE, "partition", Names.DURABLE),
-    LEADER_GIVES_UP_WAITING(Mistake.UNREPLICATED_WRITE, "partition", "register"),
     WRITES_LATE(Mistake.UNWRITTEN_WRITE, "kill", Names.DURABLE),
     NEVER_SYNCS(Mistake.UNSYNCED_WRITE, "power", Names.DURABLE),
 
@@ -63,11 +58,8 @@ enum Mutant {
         static final String DURABLE = LINEARIZABLE + " set queue ids watch";
     }
 
-    /// The listed mistake that it makes; null if it makes one that no verdict claims to have tested.
-    final @Nullable Mistake mistake;
-
-    /// The text of `--faults` with which it must be found.
-    final String faults;
+    private final @Nullable Mistake mistake;
+    private final String faults;
 
     private final String workloads;
 
@@ -77,8 +69,18 @@ enum Mutant {
         this.workloads = workloads;
     }
 
-    /// The workloads that must find it.
-    List<String> workloads() {
+    @Override
+    public @Nullable Mistake mistake() {
+        return mistake;
+    }
+
+    @Override
+    public String faults() {
+        return faults;
+    }
+
+    @Override
+    public List<String> workloads() {
         return workloads.isEmpty() ? List.of() : List.of(workloads.split(" ", -1));
     }
 }

@@ -13,6 +13,7 @@ import dev.ordeal.workloads.execute.SimulatedExecutor;
 import dev.ordeal.workloads.plan.Extension;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.Goals;
+import dev.ordeal.workloads.plan.ProbePlan;
 import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -26,7 +27,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// One run of the [MutantStore], planned, extended and judged as by `ordeal run --cluster sim`.
-record MutantRun(Mutant mutant, String workload, String faults, Setting setting, long seed) {
+record MutantRun(Flaw mutant, String workload, String faults, Setting setting, long seed) {
     /// Only the verdict matters here, and minimizing the evidence would take most of the time.
     private static final Bounds BOUNDS = Bounds.defaults().withExplainTime(Duration.ZERO);
 
@@ -35,6 +36,7 @@ record MutantRun(Mutant mutant, String workload, String faults, Setting setting,
         DEFAULTS,
         SLOW_ELECTIONS,
         A_THOUSAND_KEYS,
+        LONG_TIMEOUT,
         LOW_RATE,
         TWO_SECONDS,
         ONE_CLIENT,
@@ -42,18 +44,36 @@ record MutantRun(Mutant mutant, String workload, String faults, Setting setting,
         FOUR_NODES,
         UNKNOWN_LEADER,
         FOLLOWERS_REFUSE,
-        FIXED_KEYS
+        FIXED_KEYS,
+        /// The workload has its operations and checks, but Ordeal does not know them.
+        OWN_OPERATIONS
+    }
+
+    /// The workloads that need no more than [OwnOperations] passes on.
+    private static final List<String> AS_OWN_OPERATIONS =
+            List.of("register", "append", "counter", "queue", "ids", "set");
+
+    /// Whether the workload and the store can run with the setting.
+    boolean isPossible() {
+        // Followers that refuse forward nothing.
+        return (setting != Setting.OWN_OPERATIONS || AS_OWN_OPERATIONS.contains(workload))
+                && (setting != Setting.FOLLOWERS_REFUSE
+                        || mutant != Mutant.FORWARDED_CAS_LOSES_CONDITION);
+    }
+
+    private String requestedFaults() {
+        return setting == Setting.UNKNOWN_LEADER
+                ? faults.replaceAll("\\b(partition|pause)\\b", "$1:one")
+                        .replace("kill", "kill:all")
+                        .replace("power", "power:all")
+                : faults;
     }
 
     Scenario plan() {
         boolean hidesLeader = setting == Setting.UNKNOWN_LEADER;
-        Workload named = Workload.named(workload).orElseThrow();
-        String requested =
-                hidesLeader
-                        ? faults.replaceAll("\\b(partition|pause)\\b", "$1:one")
-                                .replace("kill", "kill:all")
-                                .replace("power", "power:all")
-                        : faults;
+        Workload builtIn = Workload.named(workload).orElseThrow();
+        Workload named = setting == Setting.OWN_OPERATIONS ? new OwnOperations(builtIn) : builtIn;
+        String requested = requestedFaults();
         TestSpec spec =
                 new TestSpec(
                                 hidesLeader ? "mutant-store" : "mutant-store-with-leader",
@@ -78,17 +98,34 @@ record MutantRun(Mutant mutant, String workload, String faults, Setting setting,
                 setting == Setting.SLOW_ELECTIONS
                         ? 5_000_000_000L
                         : MutantStore.Variant.USUAL_ELECTION_NANOS;
+        Duration timeout =
+                Duration.ofSeconds(
+                        setting == Setting.LONG_TIMEOUT ? 5 : RunDefaults.TIMEOUT_SECONDS);
         RunSpec planted =
                 spec.spec()
+                        .withClientPace(spec.spec().rate(), timeout)
                         .planting(
                                 new MutantStore.Variant(
                                                 mutant,
                                                 electionNanos,
-                                                setting == Setting.FOLLOWERS_REFUSE)
+                                                setting == Setting.FOLLOWERS_REFUSE,
+                                                timeout.toNanos())
                                         .toBug());
         Scenario scenario =
                 Goals.requesting(requested, Scenario.of(planted, Simulation.calm(planted)));
         return new ProbePlanner(scenario).addProbes(FaultPace.USUAL, setting == Setting.FIXED_KEYS);
+    }
+
+    /// Makes the run with a load of two seconds and without the load's own operations, so that only probes can find a mutant.
+    Judgement runOnlyProbes() {
+        return run(plan -> {
+            Scenario brief = plan.until(2_000_000_000L).withArrivals(List.of());
+            return new ProbePlanner(
+                            Goals.requesting(
+                                    requestedFaults(),
+                                    brief.withRules(brief.rules().with(ProbePlan.NONE))))
+                    .addProbes(FaultPace.USUAL, setting == Setting.FIXED_KEYS);
+        });
     }
 
     Judgement run() {
@@ -123,9 +160,15 @@ record MutantRun(Mutant mutant, String workload, String faults, Setting setting,
                 new Expectations(kinds, 10, 0, ofSwarm.expectations().progressNanos()));
     }
 
+    /// Whether the probes alone leave the mutant valid, although the verdict has a tick for its mistake.
+    boolean passesWithTick() {
+        Judgement judgement = runOnlyProbes();
+        return judgement.verdict() instanceof Verdict.Valid && claimsToHaveTestedMutant(judgement);
+    }
+
     boolean claimsToHaveTestedMutant(Judgement judgement) {
         return judgement.mistakes().stream()
-                .anyMatch(
-                        tested -> tested.mistake() == mutant.mistake && tested.opportunities() > 0);
+                .anyMatch(tested ->
+                        tested.mistake() == mutant.mistake() && tested.opportunities() > 0);
     }
 }

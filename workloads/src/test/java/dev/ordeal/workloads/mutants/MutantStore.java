@@ -26,25 +26,41 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
-/// A small correct store for all built-in workloads, which runs in `sim`, and its [mutants][Mutant]. This class does not tell its
+/// A small correct store for all built-in workloads, which runs in `sim`, and its [mutants][Flaw]. This class does not tell its
 /// leader; [WithLeader] does.
 public class MutantStore implements SimulatedSystem, TestedSystem {
-    /// What a run plants in place of a bug.
-    record Variant(Mutant mutant, long electionNanos, boolean followersRefuse) {
-        static final long USUAL_ELECTION_NANOS = 150_000_000L;
+    /// The variant of runs that plant none, as those of the command line, which knows only the bugs of our own service.
+    private static final AtomicReference<@Nullable Variant> UNPLANTED = new AtomicReference<>();
 
-        String toBug() {
-            return mutant + " " + electionNanos + " " + followersRefuse;
+    /// Lets all runs that plant no variant have this one; null: they are refused.
+    public static void setUnplanted(@Nullable Variant variant) {
+        UNPLANTED.set(variant);
+    }
+
+    /// What a run plants in place of a bug.
+    ///
+    /// @param timeoutNanos of the clients, from which a [Shortcut] computes its delay
+    public record Variant(
+            Flaw flaw, long electionNanos, boolean followersRefuse, long timeoutNanos) {
+        public static final long USUAL_ELECTION_NANOS = 150_000_000L;
+
+        public String toBug() {
+            return "%s/%s/%s/%s"
+                    .formatted(flaw.name(), electionNanos, followersRefuse, timeoutNanos);
         }
 
         static Variant ofBug(String bug) {
-            String[] words = bug.split(" ", -1);
+            String[] words = bug.split("/", -1);
             return new Variant(
-                    Mutant.valueOf(words[0]),
+                    Flaw.named(words[0]),
                     Long.parseLong(words[1]),
-                    Boolean.parseBoolean(words[2]));
+                    Boolean.parseBoolean(words[2]),
+                    Long.parseLong(words[3]));
         }
     }
 
@@ -87,7 +103,9 @@ public class MutantStore implements SimulatedSystem, TestedSystem {
 
     @Override
     public Deployment deploy(Setting setting, Tuning tuning, Optional<String> bug) {
-        return new Nodes(Variant.ofBug(bug.orElseThrow()), new HashMap<>());
+        return new Nodes(
+                bug.map(Variant::ofBug).orElseGet(() -> Objects.requireNonNull(UNPLANTED.get())),
+                new HashMap<>());
     }
 
     private record Nodes(Variant variant, Map<NodeId, List<Object>> journals)

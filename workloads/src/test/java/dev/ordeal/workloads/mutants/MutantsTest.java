@@ -18,7 +18,9 @@ import dev.ordeal.workloads.plan.Judging;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.ProbePlan;
 import dev.ordeal.workloads.plan.ProbePlanner;
+import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,11 +38,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class MutantsTest {
     private static final String ALL_FAULTS = "partition,kill,pause,power";
 
+    private static final Flaw LEADER_READS_LOCALLY =
+            new Shortcut(Mistake.DEPOSED_READ, Shortcut.Request.READ, Shortcut.Delay.NONE, 0);
+
+    private static Stream<Flaw> listFlaws() {
+        return Stream.concat(Stream.of(Mutant.values()), Shortcut.all().stream());
+    }
+
     static List<String> workloads() {
         return Workload.all().stream().map(Workload::name).toList();
     }
 
-    private static MutantRun shortRun(Mutant mutant, String workload, String faults) {
+    private static MutantRun shortRun(Flaw mutant, String workload, String faults) {
         return new MutantRun(mutant, workload, faults, Setting.TWO_SECONDS, 1);
     }
 
@@ -50,37 +60,84 @@ final class MutantsTest {
         Judgement judgement = shortRun(Mutant.NONE, workload, ALL_FAULTS).run();
 
         assertThat(judgement.verdict()).isInstanceOf(Verdict.Valid.class);
-        assertThat(judgement.mistakes())
-                .isNotEmpty()
-                .allMatch(tested -> tested.opportunities() > 0);
+        List<TestedMistake> judged =
+                judgement.mistakes().stream()
+                        .filter(tested -> tested.unmet() != Premise.IS_JUDGED)
+                        .toList();
+        assertThat(judged).isNotEmpty().allMatch(tested -> tested.opportunities() > 0);
         assertThat(
-                        Stream.of(Mutant.values())
+                        listFlaws()
                                 .filter(mutant -> mutant.workloads().contains(workload))
-                                .map(mutant -> mutant.mistake))
-                .containsAll(judgement.mistakes().stream().map(TestedMistake::mistake).toList());
+                                .map(mutant -> mutant.mistake()))
+                .containsAll(judged.stream().map(TestedMistake::mistake).toList());
     }
 
     @ParameterizedTest
     @EnumSource
     void theProbesAloneFindAMutantOfEachMistake(Mistake mistake) {
-        Mutant mutant =
-                Stream.of(Mutant.values())
-                        .filter(each -> each.mistake == mistake)
-                        .findFirst()
-                        .orElseThrow();
+        Flaw mutant =
+                listFlaws().filter(each -> each.mistake() == mistake).findFirst().orElseThrow();
 
         Judgement judgement =
-                shortRun(mutant, mutant.workloads().getFirst(), mutant.faults)
-                        .run(plan -> plan.withArrivals(List.of()));
+                shortRun(mutant, mutant.workloads().getFirst(), mutant.faults()).runOnlyProbes();
 
         assertThat(judgement.violated()).isNotEmpty();
+    }
+
+    static Stream<Arguments> sampleOfMutants() {
+        return Stream.of(Setting.TWO_SECONDS, Setting.LONG_TIMEOUT, Setting.OWN_OPERATIONS)
+                .flatMap(setting ->
+                        Shortcut.sample(
+                                        6,
+                                        Long.getLong("mutants.seed", 1) + setting.name().length(),
+                                        mutant ->
+                                                mutant.node() == 0
+                                                        && (setting != Setting.OWN_OPERATIONS
+                                                                || mutant.workloads()
+                                                                        .getFirst()
+                                                                        .equals("register")))
+                                .stream()
+                                .map(mutant -> Arguments.of(mutant, setting)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("sampleOfMutants")
+    void theProbesAloneFindAGeneratedMutant(Shortcut mutant, Setting setting) {
+        MutantRun run =
+                new MutantRun(mutant, mutant.workloads().getFirst(), mutant.faults(), setting, 1);
+
+        assertThat(run.runOnlyProbes().violated()).isNotEmpty();
+    }
+
+    @Test
+    void aRequestThatIsOpenWhenItsFaultEndsIsNoOpportunity() {
+        Flaw late =
+                new Shortcut(
+                        Mistake.UNREPLICATED_WRITE, Shortcut.Request.WRITE, Shortcut.Delay.LONG, 0);
+        FaultPace pace = FaultPace.of(Duration.ofSeconds(2), Duration.ofSeconds(1));
+        MutantRun run =
+                new MutantRun(late, "register", "partition:leader", Setting.LONG_TIMEOUT, 1);
+
+        Judgement judgement = run.run(plan -> withPace(plan, pace));
+
+        assertThat(judgement.verdict()).isInstanceOf(Verdict.Undecided.class);
+        assertThat(run.claimsToHaveTestedMutant(judgement)).isFalse();
+    }
+
+    /// Plans the run anew, with strikes of this pace that wait for no probe.
+    private static Scenario withPace(Scenario plan, FaultPace pace) {
+        Scenario paced =
+                plan.with(
+                        RunPlan.of(plan.spec(), OperationMix.NONE, pace)
+                                .requesting(plan.plan().requests()));
+        return new ProbePlanner(paced).addProbes(pace, /* hasFixedKeys= */ false);
     }
 
     @Test
     void aFaultAtTheLeaderOutlastsASlowElection() {
         Judgement judgement =
                 new MutantRun(
-                                Mutant.LEADER_READS_LOCALLY,
+                                LEADER_READS_LOCALLY,
                                 "register",
                                 "partition:leader",
                                 Setting.SLOW_ELECTIONS,
@@ -96,13 +153,12 @@ final class MutantsTest {
 
         Judgement judgement =
                 new MutantRun(
-                                Mutant.LEADER_READS_LOCALLY,
+                                LEADER_READS_LOCALLY,
                                 "register",
                                 "partition:leader",
                                 Setting.SLOW_ELECTIONS,
                                 1)
-                        .run(plan ->
-                                new ProbePlanner(plan).addProbes(pace, /* hasFixedKeys= */ false));
+                        .run(plan -> withPace(plan, pace));
 
         assertThat(judgement.verdict()).isInstanceOf(Verdict.Undecided.class);
         assertThat(judgement.verdict().sentence()).contains("--pace").hasSizeLessThan(190);
@@ -130,7 +186,10 @@ final class MutantsTest {
                 .startsWith("second grant");
         Judgement judgement = new Judge().judge(unstated, Bounds.defaults());
         assertThat(judgement.verdict()).isInstanceOf(Verdict.Undecided.class);
-        assertThat(judgement.mistakes()).allMatch(TestedMistake::isLacking);
+        assertThat(judgement.mistakes())
+                .filteredOn(TestedMistake::isRequired)
+                .isNotEmpty()
+                .allMatch(TestedMistake::isLacking);
     }
 
     @Test
@@ -149,12 +208,14 @@ final class MutantsTest {
         "list-append, FOLLOWER_READS_LOCALLY, partition",
         "list-append, NEVER_SYNCS, power",
         "rw-register, NEVER_SYNCS, power",
-        "list-append, LEADER_ACKNOWLEDGES_AT_ONCE, partition",
-        "rw-register, LEADER_ACKNOWLEDGES_AT_ONCE, partition",
-        "bank, LEADER_ACKNOWLEDGES_AT_ONCE, partition"
+        "list-append, 'UNREPLICATED_WRITE,TRANSACTION,NONE,0', partition",
+        "rw-register, 'UNREPLICATED_WRITE,TRANSACTION,NONE,0', partition",
+        "bank, 'UNREPLICATED_WRITE,TRANSFER,NONE,0', partition"
     })
-    void aWeakLevelAllowsStaleReadsButNoLostCommits(String workload, Mutant mutant, String faults) {
-        boolean losesCommits = Mistake.OF_WRITES.stream().anyMatch(each -> each == mutant.mistake);
+    void aWeakLevelAllowsStaleReadsButNoLostCommits(String workload, String flaw, String faults) {
+        Flaw mutant = Flaw.named(flaw);
+        boolean losesCommits =
+                Mistake.OF_WRITES.stream().anyMatch(each -> each == mutant.mistake());
 
         Judgement judgement =
                 shortRun(mutant, workload, faults)

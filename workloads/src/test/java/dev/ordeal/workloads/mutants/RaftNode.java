@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.mutants;
 
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
@@ -12,9 +13,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class RaftNode implements SimulatedNode {
     private static final long HEARTBEAT_NANOS = 50_000_000L;
 
-    /// How long a mutant waits before it does what it should have waited for.
-    private static final long LATE_NANOS = 500_000_000L;
+    /// A node has missed the others after this time, or after an election timeout if that is longer.
+    private static final long LONELY_NANOS = 500_000_000L;
 
     /// @param operation null for the first entry of a leader
     /// @param result what the client gets in place of the outcome; null: the outcome
@@ -47,6 +50,10 @@ final class RaftNode implements SimulatedNode {
     private final Host host;
     private final MutantStore.Variant variant;
     private final Mutant mutant;
+
+    /// Null unless this node is a generated mutant.
+    private final @Nullable Shortcut shortcut;
+
     private final Journal journal;
     private final StoreData data;
     private final RandomGenerator random;
@@ -54,6 +61,7 @@ final class RaftNode implements SimulatedNode {
     private final Map<Integer, Waiting> waiting = new HashMap<>();
     private final Map<NodeId, Integer> matched = new HashMap<>();
     private final Map<NodeId, Integer> next = new HashMap<>();
+    private final Map<NodeId, Long> repliedNanos = new HashMap<>();
     private final Set<NodeId> votes = new HashSet<>();
 
     /// What must wait until the journal is synced.
@@ -62,13 +70,21 @@ final class RaftNode implements SimulatedNode {
     private Vote vote = new Vote(0, null);
     private @Nullable NodeId leader;
     private int commit;
+
+    /// Whether the journal has a record that must be on disk before the node sends anything.
+    private boolean mustSync;
+
     private long heardNanos;
     private long dueNanos;
 
     RaftNode(Host host, MutantStore.Variant variant, List<Object> records) throws IOException {
         this.host = host;
         this.variant = variant;
-        this.mutant = variant.mutant();
+        this.mutant = variant.flaw() instanceof Mutant written ? written : Mutant.NONE;
+        this.shortcut =
+                variant.flaw() instanceof Shortcut generated && generated.isAt(host.id())
+                        ? generated
+                        : null;
         this.data = new StoreData(mutant);
         this.random = host.random();
         this.journal = new Journal(host.disk(), records);
@@ -92,7 +108,21 @@ final class RaftNode implements SimulatedNode {
 
     private void store(Object record) {
         journal.add(record);
+        mustSync |= !isPersistedLate(record);
         replay(record);
+    }
+
+    /// Whether a mutant leaves this record to the next one that it persists.
+    private boolean isPersistedLate(Object record) {
+        return shortcut != null
+                && !shortcut.isOfLeader()
+                && !shortcut.isOfFollower()
+                && record instanceof Stored stored
+                && stored.entries.stream()
+                        .allMatch(entry ->
+                                entry.operation != null
+                                        && !entry.operation.reads()
+                                        && entry.operation.f().equals(shortcut.request().f));
     }
 
     private void resetTimer() {
@@ -145,6 +175,7 @@ final class RaftNode implements SimulatedNode {
                         answer -> {
                             Reply reply = (Reply) answer;
                             observe(reply.term);
+                            repliedNanos.put(peer.node(), now());
                             if (vote.term == term) {
                                 onReply.accept(reply);
                             }
@@ -272,6 +303,8 @@ final class RaftNode implements SimulatedNode {
         Operation operation = (Operation) request;
         if (answersAlone(operation)) {
             client.accept(data.apply(operation, now()));
+        } else if (shortcut != null && takesShortcut(shortcut, operation)) {
+            answerAlone(shortcut, operation, client);
         } else if (leads()) {
             lead(operation, client);
         } else if (leader == null || variant.followersRefuse()) {
@@ -286,21 +319,15 @@ final class RaftNode implements SimulatedNode {
                             : operation;
             host.peers().stream()
                     .filter(peer -> peer.node().equals(leader))
-                    .forEach(peer -> peer.call(forwarded, 2 * LATE_NANOS, client));
+                    .forEach(peer -> peer.call(forwarded, variant.timeoutNanos(), client));
         }
     }
 
     /// Whether a mutant answers from its own state. A new leader has to commit an entry first.
     private boolean answersAlone(Operation operation) {
-        boolean isLonely =
-                !leads()
-                        && commit > 0
-                        && now() - heardNanos > Math.max(LATE_NANOS, variant.electionNanos());
         return switch (mutant) {
             case FOLLOWER_READS_LOCALLY -> operation.reads() && !leads() && commit > 0;
-            case LONELY_FOLLOWER_READS -> operation.reads() && isLonely;
-            case LONELY_FOLLOWER_WRITES -> !operation.reads() && isLonely;
-            case LEADER_READS_LOCALLY, PAUSED_LEADER_READS_LOCALLY ->
+            case PAUSED_LEADER_READS_LOCALLY ->
                     operation.reads() && leads() && termAt(commit) == vote.term;
             default -> false;
         };
@@ -318,34 +345,80 @@ final class RaftNode implements SimulatedNode {
                         now(),
                         readsEarly ? data.copy().apply(operation, now()) : null);
         propose(entry);
-        int length = log.size();
-        waiting.put(length, new Waiting(entry, client));
+        waiting.put(log.size(), new Waiting(entry, client));
         heardNanos = now();
-        boolean isChange = !operation.reads() && !operation.f().equals(Operation.WATCH);
-        if (isChange && mutant == Mutant.LEADER_ACKNOWLEDGES_AT_ONCE) {
-            acknowledgeEarly(length);
-        } else if (isChange && mutant == Mutant.LEADER_GIVES_UP_WAITING) {
-            host.after(LATE_NANOS, () -> acknowledgeEarly(length));
-        }
     }
 
-    /// Answers with the outcome that an entry will have if it is committed.
-    private void acknowledgeEarly(int length) {
-        Waiting client = leads() && length <= log.size() ? waiting.remove(length) : null;
-        if (client == null) {
+    /// Whether a generated mutant is in the role and the state in which it answers this operation alone. A leader that does not wait
+    /// does so all the time, and the others only when they are isolated.
+    private boolean takesShortcut(Shortcut taken, Operation operation) {
+        boolean isInRole =
+                taken.isOfLeader()
+                        ? leads() && termAt(commit) == vote.term
+                        : taken.isOfFollower() && !leads() && commit > 0;
+        return isInRole
+                && (measureIsolation() > Math.max(LONELY_NANOS, variant.electionNanos())
+                        || (leads() && taken.delay() != Shortcut.Delay.SINCE_ISOLATION))
+                && taken.request().matches(operation, predict(operation));
+    }
+
+    /// Returns how long ago the node has heard from its leader or, if it leads, from a majority.
+    private long measureIsolation() {
+        if (!leads()) {
+            return now() - heardNanos;
+        }
+        return now()
+                - host.peers().stream()
+                        .map(peer -> repliedNanos.getOrDefault(peer.node(), 0L))
+                        .sorted()
+                        .toList()
+                        .get(host.peers().size() / 2);
+    }
+
+    /// Returns the outcome that an operation has after the entries that the node takes for committed. A leader is sure of its own.
+    private Completion predict(Operation operation) {
+        StoreData ahead = data.copy();
+        if (leads() && !operation.reads()) {
+            log.subList(commit, log.size()).stream()
+                    .filter(entry -> entry.operation != null)
+                    .forEach(entry ->
+                            ahead.apply(Objects.requireNonNull(entry.operation), entry.nanos));
+        }
+        return ahead.apply(operation, now());
+    }
+
+    /// Answers from the node's own state, unless the operation is committed within the mutant's delay.
+    private void answerAlone(Shortcut taken, Operation operation, Consumer<Object> client) {
+        long delayNanos = taken.delay().of(variant.timeoutNanos());
+        if (taken.delay() == Shortcut.Delay.SINCE_ISOLATION) {
+            client.accept(
+                    measureIsolation() > delayNanos
+                            ? predict(operation)
+                            : new Completion.Failed("not the leader"));
             return;
         }
-        StoreData ahead = data.copy();
-        Completion outcome = Completion.done();
-        for (Entry entry : log.subList(commit, length)) {
-            outcome = entry.operation == null ? outcome : ahead.apply(entry.operation, entry.nanos);
+        Completion outcome = predict(operation);
+        CompletableFuture<Object> answer = new CompletableFuture<>();
+        var unused = answer.thenAccept(client);
+        if (leads() && (delayNanos > 0 || taken.request().changes())) {
+            lead(operation, answer::complete);
         }
-        client.client.accept(outcome);
+        long term = vote.term;
+        long heardBefore = heardNanos;
+        host.after(
+                delayNanos,
+                () -> {
+                    boolean isStillAlone =
+                            taken.isOfLeader() ? vote.term == term : heardNanos == heardBefore;
+                    if (isStillAlone) {
+                        answer.complete(outcome);
+                    }
+                });
     }
 
     @Override
     public boolean awaitsSync() {
-        return !journal.isSynced() && mutant != Mutant.WRITES_LATE && mutant != Mutant.NEVER_SYNCS;
+        return mustSync && mutant != Mutant.WRITES_LATE && mutant != Mutant.NEVER_SYNCS;
     }
 
     @Override
@@ -354,6 +427,7 @@ final class RaftNode implements SimulatedNode {
         if (awaitsSync()) {
             journal.write(count);
             journal.sync();
+            mustSync = false;
         } else if (!journal.isSynced()) {
             persistLate(count);
         }
@@ -362,8 +436,11 @@ final class RaftNode implements SimulatedNode {
         due.forEach(Runnable::run);
     }
 
-    /// Leaves the last fifty records unwritten, or all records unsynced.
+    /// Leaves the last records unwritten, or all records unsynced.
     private void persistLate(int count) throws IOException {
+        if (shortcut != null && shortcut.mistake() == Mistake.UNWRITTEN_WRITE) {
+            return;
+        }
         journal.write(mutant == Mutant.WRITES_LATE ? Math.max(0, count - 50) : count);
         if (mutant == Mutant.WRITES_LATE) {
             journal.sync();

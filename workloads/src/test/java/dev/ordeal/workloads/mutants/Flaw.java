@@ -1,0 +1,24 @@
+package dev.ordeal.workloads.mutants;
+
+import dev.ordeal.checker.reach.Mistake;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What is wrong with a [MutantStore]: a mistake that is [written by hand][Mutant], or a [generated one][Shortcut].
+public sealed interface Flaw permits Mutant, Shortcut {
+    /// The listed mistake that the store makes; null if it makes one that no verdict claims to have tested.
+    @Nullable Mistake mistake();
+
+    /// The text of `--faults` with which it must be found.
+    String faults();
+
+    /// The workloads that must find it.
+    List<String> workloads();
+
+    /// Its name, without spaces. [#named] reads it.
+    String name();
+
+    static Flaw named(String name) {
+        return name.contains(",") ? Shortcut.named(name) : Mutant.valueOf(name);
+    }
+}
