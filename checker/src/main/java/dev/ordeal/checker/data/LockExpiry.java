@@ -1,16 +1,15 @@
 package dev.ordeal.checker.data;
 
+import dev.ordeal.checker.history.DurationText;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// When a system may take a lock from a holder that has not released it.
 public sealed interface LockExpiry {
     /// Only a release frees a lock.
     LockExpiry NEVER = new Never();
 
-    /// A lock ends with the session of its holder, which any fault may end.
+    /// A lock ends with the session of its holder, which a fault or a lost connection may end.
     LockExpiry SESSION = new Session();
 
     /// Nothing is known, so a second grant of a held lock is undecided.
@@ -23,18 +22,10 @@ public sealed interface LockExpiry {
 
     /// Reads `never`, `session`, or the length of a lease such as `500ms`, `2s` or `1m`; empty for any other text.
     static Optional<LockExpiry> parse(String text) {
-        Matcher lease = Pattern.compile("([1-9]\\d{0,8}) ?(ms|s|m|h)").matcher(text);
-        if (lease.matches()) {
-            return Optional.of(
-                    lease(
-                            lease.group(2).equals("ms")
-                                    ? Duration.ofMillis(Long.parseLong(lease.group(1)))
-                                    : Duration.parse("PT" + lease.group(1) + lease.group(2))));
-        }
         return switch (text) {
             case "never" -> Optional.of(NEVER);
             case "session" -> Optional.of(SESSION);
-            default -> Optional.empty();
+            default -> DurationText.parse(text).filter(Duration::isPositive).map(LockExpiry::lease);
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.cli.terminal;
 
+import dev.ordeal.checker.history.DurationText;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -8,12 +9,9 @@ import picocli.CommandLine.TypeConversionException;
 public final class Durations implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
-        if (!text.matches("\\d{1,9}(ms|s|m|h)")) {
-            throw new TypeConversionException(
-                    "'" + text + "' is not a duration like 30s, 500ms, 2m or 1h");
-        }
-        return text.endsWith("ms")
-                ? Duration.ofMillis(Long.parseLong(text.replace("ms", "")))
-                : Duration.parse("PT" + text);
+        return DurationText.parse(text)
+                .orElseThrow(() ->
+                        new TypeConversionException(
+                                "'" + text + "' is not a duration like 30s, 500ms, 2m or 1h"));
     }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.descriptions.yaml;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.checker.history.DurationText;
 import dev.ordeal.nemesis.Closest;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import java.nio.file.Path;
@@ -185,20 +186,14 @@ public final class Section {
     Optional<Duration> duration(String key) {
         return optionalText(key)
                 .map(typed -> {
-                    if (!typed.matches("\\d{1,6} ?(ms|s|m|h)")) {
+                    Optional<Duration> duration = DurationText.parse(typed);
+                    if (duration.isEmpty()) {
                         problem(
                                 key,
                                 "%s must be a duration such as 500ms, 30s or 2m, not \"%s\""
                                         .formatted(path(key), typed));
-                        return Duration.ZERO;
                     }
-                    long number = Long.parseLong(typed.replaceAll("\\D", ""));
-                    return switch (typed.replaceAll("[\\d ]", "")) {
-                        case "ms" -> Duration.ofMillis(number);
-                        case "s" -> Duration.ofSeconds(number);
-                        case "m" -> Duration.ofMinutes(number);
-                        default -> Duration.ofHours(number);
-                    };
+                    return duration.orElse(Duration.ZERO);
                 });
     }
 
