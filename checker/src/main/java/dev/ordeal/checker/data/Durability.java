@@ -123,8 +123,7 @@ public final class Durability extends DataRules {
         }
         long finalNanos = history.enteredNanos(RunPhase.FINAL);
         Commits commits = new MissingCommits(transactions, budget);
-        FinalReads reads =
-                new FinalReads(history, commits, i -> history.invokedNanos(i) >= finalNanos);
+        FinalReads reads = FinalReads.since(finalNanos, history, commits);
         List<Integer> missing =
                 commits.changedKeys().stream()
                         .flatMap(key ->
@@ -189,7 +188,7 @@ public final class Durability extends DataRules {
         }
         List<Lack> proven = lost.stream().filter(this::hasWaited).toList();
         proven.forEach(lack -> report("lost commit", lack));
-        if (proven.isEmpty() && reads.hasRounds()) {
+        if (proven.isEmpty() && reads.rounds.exist()) {
             lagging.stream()
                     .filter(this::hasWaited)
                     .forEach(lack -> report("missing commit", lack));
@@ -200,13 +199,14 @@ public final class Durability extends DataRules {
 
     /// Whether the read came after all the time that its node had to catch up. Only a run states how long that is.
     private boolean hasWaited(Lack lack) {
-        if (!reads.hasRounds()) {
+        if (!reads.rounds.exist()) {
             return true;
         }
         boolean hasLimit = expectations.progressNanos() != Long.MAX_VALUE;
         return reads.isInLastRound(lack.read, lack.key)
                 && (!isRun || history.hasEnded())
-                && (!hasLimit || reads.waitedNanos(lack.read) >= expectations.progressNanos());
+                && (!hasLimit
+                        || reads.rounds.waitedNanos(lack.read) >= expectations.progressNanos());
     }
 
     private void report(String rule, Lack lack) {
@@ -223,7 +223,7 @@ public final class Durability extends DataRules {
                                 history.invokedNanos(lack.read)
                                         - history.returnedNanos(lack.commit)),
                         lack.read,
-                        reads.reader(lack.read),
+                        reads.rounds.reader(lack.read),
                         commits.describeAnswer(lack.read, lack.key));
     }
 

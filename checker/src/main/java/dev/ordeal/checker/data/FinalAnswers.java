@@ -4,15 +4,12 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Values;
-import dev.ordeal.checker.lag.FinalRound;
 import dev.ordeal.checker.reach.Refusals;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -23,10 +20,11 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /// What each node last answered for each key, after the key's last acknowledged change. If the history has [rounds of
-/// final reads][FinalRound], only the last round of each key counts. Keys are given by [History#keyId].
+/// final reads][FinalRounds], only the last round of each key counts. Keys are given by [History#keyId].
 final class FinalAnswers {
+    final FinalRounds rounds;
+
     private final History history;
-    private final NavigableSet<Long> rounds;
 
     /// For each key, the change that was acknowledged last.
     private final Map<Integer, Integer> lastChanges = new LinkedHashMap<>();
@@ -40,7 +38,7 @@ final class FinalAnswers {
 
     FinalAnswers(History history, IntPredicate isAcknowledgedChange) {
         this.history = history;
-        this.rounds = FinalRound.allIn(history);
+        this.rounds = new FinalRounds(history);
         for (int i = 0; i < history.size(); i++) {
             if (isAcknowledgedChange.test(i)) {
                 lastChanges.merge(
@@ -50,7 +48,7 @@ final class FinalAnswers {
             }
         }
         for (int i = 0; i < history.size(); i++) {
-            Long round = hasRounds() ? rounds.floor(history.invokedNanos(i)) : Long.valueOf(0);
+            Long round = rounds.exist() ? rounds.beginningOf(i) : Long.valueOf(0);
             if (round != null && Operation.reads(history.f(i), history.argument(i))) {
                 add(i, round);
             }
@@ -59,8 +57,10 @@ final class FinalAnswers {
 
     private void add(int read, long round) {
         int key = history.keyId(read);
-        if (hasRounds() && history.node(read) != null) {
-            lastAttempts.computeIfAbsent(round, first -> new TreeMap<>()).put(reader(read), read);
+        if (rounds.exist() && history.node(read) != null) {
+            lastAttempts
+                    .computeIfAbsent(round, first -> new TreeMap<>())
+                    .put(rounds.reader(read), read);
         }
         Answers answers = byKey.get(key);
         if (answers == null || answers.round < round) {
@@ -72,18 +72,8 @@ final class FinalAnswers {
                 && history.invokeRank(read) > lastChange(key).map(history::returnRank).orElse(-1)) {
             // Without nodes and rounds, an earlier read of another process is not a final one.
             answers.byReader.put(
-                    hasRounds() || history.node(read) != null ? reader(read) : "", read);
+                    rounds.exist() || history.node(read) != null ? rounds.reader(read) : "", read);
         }
-    }
-
-    /// Whether the history says that its last reads came after the nodes had time to catch up.
-    boolean hasRounds() {
-        return !rounds.isEmpty();
-    }
-
-    /// The node that answered, or the process if the history has no nodes.
-    String reader(int read) {
-        return Objects.requireNonNullElse(history.node(read), "process " + history.process(read));
     }
 
     Set<Integer> changedKeys() {

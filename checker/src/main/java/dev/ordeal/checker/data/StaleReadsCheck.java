@@ -127,7 +127,7 @@ public final class StaleReadsCheck {
 
     private Finding finding(String check) {
         List<Evidence> pieces = new ArrayList<>();
-        if (answers.hasRounds() && !isCut()) {
+        if (answers.rounds.exist() && !isCut()) {
             pieces.addAll(behind.values());
         }
         impossible.values().forEach(core -> pieces.add(evidence.ofCore(core)));
@@ -135,8 +135,8 @@ public final class StaleReadsCheck {
         long writes = IntStream.range(0, history.size()).filter(this::isAcknowledgedChange).count();
         long reads = IntStream.range(0, history.size()).filter(lagging::isRead).count();
         Compared compared = Compared.of(writes, Unit.WRITE).and(reads, Unit.READ);
-        if (answers.hasRounds()) {
-            long nodes = answers.allReads().stream().map(answers::reader).distinct().count();
+        if (answers.rounds.exist()) {
+            long nodes = answers.allReads().stream().map(answers.rounds::reader).distinct().count();
             compared =
                     compared.and(answers.changedKeys().size() - unreadKeys(), Unit.KEY)
                             .and(nodes, Unit.NODE);
@@ -169,7 +169,7 @@ public final class StaleReadsCheck {
                         key -> doubts.add(name(key.getKey()) + " is undecided: " + key.getValue()));
         if (isCut()) {
             doubts.add("the run ended before its nodes had settled, so a loss could be hidden");
-        } else if (!answers.hasRounds()) {
+        } else if (!answers.rounds.exist()) {
             behind.keySet().stream().findFirst().map(this::lagOrLoss).ifPresent(doubts::add);
         } else if (unreadKeys() > 0) {
             doubts.add(
@@ -193,7 +193,7 @@ public final class StaleReadsCheck {
         String sentence =
                 "the order of %s is linearizable, and %s returned only committed values"
                         .formatted(compared.words(Unit.WRITE), compared.words(Unit.READ));
-        if (!answers.hasRounds()) {
+        if (!answers.rounds.exist()) {
             return sentence + "; without final reads, losses and convergence were not checked";
         }
         String refusing = nodes(answers::refusingNodes);

@@ -77,7 +77,7 @@ record StaleReadsEvidence(History history, LaggingReads lagging, FinalAnswers an
         Map<Integer, List<String>> readers = new LinkedHashMap<>();
         for (int read : reads) {
             readers.computeIfAbsent(history.resultId(read), first -> new ArrayList<>())
-                    .add(answers.reader(read));
+                    .add(answers.rounds.reader(read));
         }
         return readers.entrySet().stream()
                 .map(value ->

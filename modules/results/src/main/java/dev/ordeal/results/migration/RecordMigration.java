@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.checker.migration.Trees;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -32,20 +33,14 @@ public final class RecordMigration {
     /// @param file its name, without a directory
     /// @param tree for a file with one object on each line, the array of these
     public static void upgrade(String file, JsonNode tree) {
-        if (file.equals("spec.json")
-                && tree instanceof ObjectNode spec
-                && !spec.hasNonNull("system")) {
+        if (file.equals("spec.json") && tree instanceof ObjectNode spec) {
             // The first builds tested only our own service.
-            spec.put("system", "ordeal-raft");
+            Trees.setDefault(spec, "system", "ordeal-raft");
         }
         if (file.equals("checks.json") && tree instanceof ObjectNode checks) {
             // The first releases had only check programs, and ran each of them once.
-            if (!checks.hasNonNull("declared")) {
-                checks.putArray("declared");
-            }
-            if (!checks.hasNonNull("earlier")) {
-                checks.putObject("earlier");
-            }
+            Trees.setDefault(checks, "declared", List.of());
+            Trees.setDefault(checks, "earlier", Map.of());
         }
         if (file.equals("requests.jsonl")) {
             List<ObjectNode> requests =

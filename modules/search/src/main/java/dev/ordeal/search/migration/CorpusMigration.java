@@ -2,6 +2,7 @@ package dev.ordeal.search.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.checker.migration.Trees;
 import dev.ordeal.search.experiment.EarlierSearches;
 import dev.ordeal.workloads.session.ProgramFingerprints;
 import java.util.List;

@@ -5,6 +5,7 @@ import static dev.ordeal.results.record.StoredJson.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.VerdictJson;
+import dev.ordeal.checker.migration.Trees;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;

@@ -1,6 +1,7 @@
 package dev.ordeal.search.migration;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.checker.migration.Trees;
 import dev.ordeal.search.experiment.Account;
 import dev.ordeal.virtual.world.SyscallCounter;
 import java.util.List;
