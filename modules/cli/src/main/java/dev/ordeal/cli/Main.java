@@ -193,9 +193,10 @@ public final class Main implements BinaryOutput {
 
     public static CommandLine commandLine() {
         List<Object> all = new ArrayList<>(List.of(COMMANDS));
-        CommandSource.found().values().forEach(command -> all.add(command.get()));
+        List<CommandSource> sources = CommandSource.sources();
+        CommandSource.commandsOf(sources).values().forEach(command -> all.add(command.get()));
         all.add(HelpCommand.class);
-        return commandLine(all, CommandSource.sources());
+        return commandLine(all, sources);
     }
 
     private static CommandLine commandLine(List<Object> commands, List<CommandSource> sources) {

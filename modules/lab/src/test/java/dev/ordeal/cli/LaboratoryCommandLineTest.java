@@ -54,7 +54,8 @@ final class LaboratoryCommandLineTest {
 
     /// The list of all commands, and those that the laboratory brings, with their subcommands. An alias has the same help. `node` prints its own and ends the process.
     static Stream<String> commands() {
-        Set<String> brought = new HashSet<>(CommandSource.found().keySet());
+        Set<String> brought =
+                new HashSet<>(CommandSource.commandsOf(CommandSource.sources()).keySet());
         brought.add("");
         brought.remove("node");
         return commands(Main.commandLine(), "")

@@ -172,7 +172,9 @@ record Campaign(
 
     /// The command of another jar that carries out this kind.
     private Object command() {
-        return Objects.requireNonNull(CommandSource.found().get(kind.command())).get();
+        return Objects.requireNonNull(
+                        CommandSource.commandsOf(CommandSource.sources()).get(kind.command()))
+                .get();
     }
 
     static RunCommand run(List<String> arguments) {

@@ -42,9 +42,10 @@ public interface CommandSource {
                 .toList();
     }
 
-    static Map<String, Supplier<Object>> found() {
+    /// The commands of these sources. A later source replaces the command of an earlier one.
+    static Map<String, Supplier<Object>> commandsOf(List<CommandSource> sources) {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
-        sources().forEach(source -> commands.putAll(source.commands()));
+        sources.forEach(source -> commands.putAll(source.commands()));
         return commands;
     }
 }
