@@ -53,7 +53,7 @@ final class LoadDescription {
             all.require("client");
         }
         client = Template.program(all.optionalTexts("client").orElse(List.of()));
-        if (!clientOf.isEmpty() && !Systems.names().contains(clientOf.replaceFirst("[@:].*", ""))) {
+        if (!clientOf.isEmpty() && !hasKnownClient()) {
             all.problem(
                     "client_of",
                     "client_of: there is no system \"%s\"; choose from %s"
@@ -165,10 +165,10 @@ final class LoadDescription {
                 levels,
                 new TreeSet<>(lacking),
                 all.flag("may_lose_commits").orElse(false),
-                readLockExpiry());
+                readLockExpiry(levels.containsKey("lock")));
     }
 
-    private LockExpiry readLockExpiry() {
+    private LockExpiry readLockExpiry(boolean claimsLocks) {
         Optional<String> typed = all.optionalText("lock_expiry");
         Optional<LockExpiry> expiry = typed.flatMap(LockExpiry::parse);
         if (typed.isPresent() && expiry.isEmpty()) {
@@ -177,6 +177,17 @@ final class LoadDescription {
                     "lock_expiry must be never, session, or a lease such as 2s, not \"%s\""
                             .formatted(typed.get()));
         }
-        return expiry.orElse(LockExpiry.UNSTATED);
+        return expiry.orElseGet(() -> claimsLocks ? findLockExpiryOfClient() : LockExpiry.UNSTATED);
+    }
+
+    /// The client of a built-in system chooses the lease or the session of its locks.
+    private LockExpiry findLockExpiryOfClient() {
+        return hasKnownClient()
+                ? Systems.named(clientOf).orElseThrow().claims().lockExpiry()
+                : LockExpiry.UNSTATED;
+    }
+
+    private boolean hasKnownClient() {
+        return !clientOf.isEmpty() && Systems.names().contains(clientOf.replaceFirst("[@:].*", ""));
     }
 }

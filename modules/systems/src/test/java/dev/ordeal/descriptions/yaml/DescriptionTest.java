@@ -491,6 +491,23 @@ final class DescriptionTest {
         assertThat(problems(RUNNING.replace(right, wrong))).containsExactly(said);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "etcd, '', 2s",
+        "zookeeper, '', session",
+        "etcd, 'lock_expiry: 1s', 1s",
+        "redis, '', unstated"
+    })
+    void locksExpireAsThoseOfTheClientUnlessTheDescriptionSaysOtherwise(
+            String system, String line, String expiry) throws IOException {
+        String text =
+                GOOD.replace("client: [python3, client.py]", "client_of: " + system)
+                        .replace("register", "lock");
+
+        assertThat(Description.read(file(text + line)).load.claims.lockExpiry().text())
+                .isEqualTo(expiry);
+    }
+
     @Test
     void aComposeFileThatIsNotThereIsNamed() throws IOException {
         assertThat(
