@@ -1,6 +1,7 @@
 package dev.ordeal.junit;
 
 import dev.ordeal.workloads.session.RunOrigin;
+import dev.ordeal.workloads.workload.JavaTest;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
@@ -132,7 +133,8 @@ final class TestFingerprints {
                         : text.replace(folder.toAbsolutePath().toString(), "{folder}")
                                 .replace(folder.toString(), "{folder}");
         return normal.replace(System.getProperty("java.class.path"), "{class path}")
-                .replace(System.getProperty("java.home"), "{java}");
+                .replace(System.getProperty("java.home"), "{java}")
+                .replace(JavaTest.projectDirectory().toString(), "{project}");
     }
 
     /// Formats fingerprints as the value of a system property.

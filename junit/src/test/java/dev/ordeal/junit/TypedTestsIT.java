@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.system.FaultDefinition.At;
 import dev.ordeal.nemesis.system.FaultStep;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.search.regression.RegressionFile;
 import dev.ordeal.virtual.kernel.Requirements;
 import dev.ordeal.workloads.workload.JavaTest;
 import java.io.BufferedReader;
@@ -411,6 +412,9 @@ final class TypedTestsIT {
                     .satisfies(file ->
                             assertThat(file).content().contains("\"expects\"", "#forgetful"));
         }
+        assertKeptFileTellsAnotherTest(
+                Folders.list(folder.resolve("src/test/resources/ordeal/Users.forgetful"))
+                        .getFirst());
 
         System.setProperty("sums.fixed", "true");
         try {
@@ -424,6 +428,19 @@ final class TypedTestsIT {
 
         // Last, because it empties the directory of the first run.
         assertThat(run("forgetful", Map.of())).contains("VIOLATED: still there, in the replay");
+    }
+
+    /// Compares the file with a call of its test without JUnit, as the command line does.
+    private void assertKeptFileTellsAnotherTest(Path kept) throws IOException {
+        JavaTest test = JavaTest.named(RegressionFile.readSystem(kept)).orElseThrow();
+        assertThat(RegressionFile.findDifferences(kept, test)).isEmpty();
+
+        Path other =
+                Files.writeString(
+                        folder.resolve("other.json"),
+                        Files.readString(kept)
+                                .replaceFirst("(\"the client\" ?: ?\")\\w+", "$1xyz"));
+        assertThat(RegressionFile.findDifferences(other, test)).containsExactly("the client");
     }
 
     @Test
@@ -482,7 +499,7 @@ final class TypedTestsIT {
         for (Path file : List.of(plan.resolveSibling("origin.json"), kept)) {
             assertThat(file)
                     .content()
-                    .contains("sums.forgets", "sums.password")
+                    .contains("sums.forgets", "sums.password", "fingerprints")
                     .doesNotContain("tr0ub4dor");
         }
 

@@ -39,7 +39,7 @@ public final class Plans {
     static Scenario given(Path path, PluginsOption plugins) {
         loadPlugins(path, plugins);
         return WrongArgument.ifRefused(
-                () -> RegressionFile.read(file(path), stored -> ownSystem(path, stored)).plan());
+                () -> readKept(file(path), stored -> ownSystem(path, stored)).plan());
     }
 
     /// The same, but with the description of the current directory if that has one at the path which the plan names.
@@ -96,10 +96,13 @@ public final class Plans {
     /// @param system as for [RegressionFile#read(Path, UnaryOperator)]
     public static Regression finding(Path path, UnaryOperator<String> system) {
         return WrongArgument.ifRefused(() -> {
-            Regression stored =
-                    RegressionFile.read(file(path), named -> system.apply(ownSystem(path, named)));
+            Regression stored = readKept(file(path), named -> system.apply(ownSystem(path, named)));
             return runOf(path).map(run -> Regression.ofRun(stored.plan(), run)).orElse(stored);
         });
+    }
+
+    private static Regression readKept(Path file, UnaryOperator<String> system) {
+        return StoredTests.requireKeptTest(file, RegressionFile.read(file, system));
     }
 
     /// A file is itself a plan.

@@ -1,10 +1,12 @@
 package dev.ordeal.cli.run;
 
 import dev.ordeal.cli.terminal.WrongArgument;
+import dev.ordeal.search.regression.Regression;
 import dev.ordeal.search.regression.RegressionFile;
 import dev.ordeal.workloads.session.RestoredProperties;
 import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.session.TestOrigin;
+import dev.ordeal.workloads.workload.JavaTest;
 import dev.ordeal.workloads.workload.TestProperties;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,6 +32,22 @@ public final class StoredTests {
             }
             return file;
         });
+    }
+
+    /// Refuses a Java test that is not the one whose finding a regression file keeps. Returns the regression.
+    static Regression requireKeptTest(Path file, Regression regression) {
+        String system = regression.plan().spec().system();
+        List<String> differences =
+                JavaTest.named(system)
+                        .map(test -> RegressionFile.findDifferences(file, test))
+                        .orElse(List.of());
+        WrongArgument.when(
+                !differences.isEmpty(),
+                "%s is not the test that found the bug of %s: it differs in %s. It has changed, or depends on a JUnit extension or a secret. Let its build retest that file; or, if the difference does not matter, remove it from fingerprints in the file",
+                system,
+                file,
+                String.join(", ", differences));
+        return regression;
     }
 
     private static void prepare(RunOrigin origin) {

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /// The file of a [Regression], for the user's repository. It is a plan with a few more fields, roles in place of node names, and the path of
@@ -38,6 +39,10 @@ public final class RegressionFile {
     private static final String FAULTS = "injectedFaults";
     private static final String EXPOSURE = "exposure";
     private static final String PROPERTIES = "properties";
+    private static final String FINGERPRINTS = "fingerprints";
+
+    /// A fingerprint may depend on a secret, so a file keeps too few of its digits to confirm a guess.
+    private static final int FINGERPRINT_DIGITS = 3;
 
     private RegressionFile() {}
 
@@ -45,16 +50,17 @@ public final class RegressionFile {
     ///
     /// @throws IllegalArgumentException if the plan depends on a secret
     public static void write(Regression regression, Path file) throws IOException {
-        TestProperties properties =
-                JavaTest.named(regression.plan().spec().system())
-                        .map(RestoredProperties::of)
-                        .orElse(TestProperties.NONE);
-        write(regression, properties, file);
+        Optional<JavaTest> test = JavaTest.named(regression.plan().spec().system());
+        write(regression, test.map(RestoredProperties::of).orElse(TestProperties.NONE), file);
     }
 
     /// The same for a finding of a Java test that had these properties.
     public static void write(Regression regression, TestProperties properties, Path file)
             throws IOException {
+        Map<String, String> fingerprints =
+                JavaTest.named(regression.plan().spec().system())
+                        .map(JavaTest::fingerprints)
+                        .orElse(Map.of());
         Scenario plan = regression.plan();
         SystemSecrets.register(plan.spec().system());
         MaskedRegression.requireNoneIn(plan);
@@ -72,6 +78,9 @@ public final class RegressionFile {
         NodeNames.rename(json, regression.roles().byNode());
         if (!properties.equals(TestProperties.NONE)) {
             json.set(PROPERTIES, StoredJson.JSON.valueToTree(properties));
+        }
+        if (!fingerprints.isEmpty()) {
+            json.set(FINGERPRINTS, StoredJson.JSON.valueToTree(shorten(fingerprints)));
         }
 
         Path directory = Files.createDirectories(parent(file)).toRealPath();
@@ -150,6 +159,27 @@ public final class RegressionFile {
         }
     }
 
+    /// Lists the parts in which a Java test differs from the one whose finding a file keeps; none if the file has no fingerprints.
+    ///
+    /// @throws RecordException with the file and its problem
+    public static List<String> findDifferences(Path file, JavaTest test) {
+        try {
+            Map<String, String> kept = new TreeMap<>();
+            PlanJson.parse(file)
+                    .path(FINGERPRINTS)
+                    .forEachEntry((part, print) -> kept.put(part, print.asText()));
+            return JavaTest.findDifferences(kept, shorten(test.fingerprints()));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new RecordException("cannot read the plan " + file + ": " + e, e);
+        }
+    }
+
+    private static Map<String, String> shorten(Map<String, String> fingerprints) {
+        Map<String, String> shortened = new TreeMap<>(fingerprints);
+        shortened.replaceAll((part, print) -> print.substring(0, FINGERPRINT_DIGITS));
+        return shortened;
+    }
+
     /// A bare plan names its description as the user typed it, perhaps in another directory.
     private static String systemOf(ObjectNode json, Path directory) {
         String stored = json.path("spec").path("system").asText();
@@ -175,7 +205,7 @@ public final class RegressionFile {
         if (json.get(EXPECTS) instanceof ObjectNode expects) {
             expects.putIfAbsent("victims", expects.arrayNode());
         }
-        json.remove(PROPERTIES);
+        json.remove(List.of(PROPERTIES, FINGERPRINTS));
         BugId expected = take(json, EXPECTS, new TypeReference<BugId>() {});
         List<String> faults = take(json, FAULTS, new TypeReference<List<String>>() {});
         Roles roles = new Roles(take(json, ROLES, new TypeReference<Map<String, String>>() {}));
