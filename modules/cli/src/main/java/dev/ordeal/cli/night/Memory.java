@@ -98,8 +98,9 @@ final class Memory {
                     subject
                             + " was not seen, but stays open until a repetition of its seed or plan shows that it is fixed");
             // A search keeps no seed, and its plan may no longer fit the system. So its bug fails
-            // the job only until it has had its turn.
-            if (suite.failsOn(id, State.KNOWN) && (!bug.seeds().isEmpty() || awaitsTurn(bug))) {
+            // the job only until it has had its turn, and later tries have ruled out chance.
+            if (suite.failsOn(id, State.KNOWN)
+                    && (!bug.seeds().isEmpty() || awaitsTurn(bug) || !absences.lasts(bug))) {
                 announce(bug, State.KNOWN, 0);
             }
         }

@@ -36,6 +36,7 @@ final class MemoryTest {
     private boolean hasEnded = true;
     private int goneAfter = 1;
     private String failOn = "new";
+    private Night tonight = night(DATE.toString(), "", "sim", 10, 10);
 
     private final Map<String, Boolean> repetitions = new HashMap<>();
 
@@ -45,7 +46,6 @@ final class MemoryTest {
                 suite,
                 "fail_on: %s\ngone_after: %s\ncampaigns: {seeds: {sim: register}, others: {sim: append}}"
                         .formatted(failOn, goneAfter));
-        Night tonight = night(DATE.toString(), "", "sim", 10, 10);
         Absences absences = new Absences(List.of(), tonight);
         Progress progress =
                 new Progress(
@@ -204,6 +204,23 @@ final class MemoryTest {
                                         null))
                         .toList();
         return bug.with(bug.trail().showing(symptoms));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"old, true", "new, false"})
+    void aBugWhosePlanNoLongerFitsFailsTheJobUntilTheSystemHasChanged(
+            String revision, boolean fails) throws IOException {
+        failOn = "unlisted";
+        tonight = night(DATE.toString(), revision, "explore", 10, 10);
+        Signature signature = new Signature("", "commit", "", "rare", List.of());
+        Sight yesterday = new Sight("2026-02-28", "old");
+        Sightings bug = Sightings.once(signature, "seeds", "", yesterday, "", List.of(), List.of());
+        repetitions.put(signature.id(), false);
+
+        assertThat(
+                        after(new Signatures(yesterday.night(), List.of(bug))).seen().stream()
+                                .anyMatch(Seen::failsJob))
+                .isEqualTo(fails);
     }
 
     @Test
