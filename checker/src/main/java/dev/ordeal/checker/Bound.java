@@ -58,8 +58,17 @@ public record Bound(Kind kind, String sentence) implements Serializable {
         /// A check found work missing until it had waited, and the user has not said whether it may wait.
         LATE_WORK,
 
-        /// Power failures or disk faults could not reach some files.
+        /// A power failure has left shared files alone, because another node had them open.
         UNAFFECTED_FILES,
+
+        /// The simulation ran a compose project without some of its settings, files or outside hosts.
+        DIFFERENT_SETUP,
+
+        /// The nodes may have had data of earlier runs, which Ordeal could not tell from that of this one.
+        OLD_DATA,
+
+        /// The file of a history was cut off, or has parts that no check has read.
+        PARTIAL_HISTORY,
 
         /// A check needs another kind of run, and other checks have looked at the data.
         SKIPPED_CHECK,

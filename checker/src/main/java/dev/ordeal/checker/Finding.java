@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 /// @param rules the broken ones, beginning with the one in the verdict; empty if the check has none
 /// @param details how the check came to its verdict
 public record Finding(String check, Verdict verdict, List<Rule> rules, Details details) {
+    /// The figure with the quotes of the excuses that the check has used.
+    private static final String EXCUSES = "excuses";
+
     public Finding {
         rules = List.copyOf(rules);
     }
@@ -130,6 +133,17 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
 
     public Finding withBound(Bound.Kind kind, String sentence) {
         return withBounds(List.of(new Bound(kind, sentence)));
+    }
+
+    /// The [quotes][dev.ordeal.checker.failure.Excuse#quote] of the evidence that the check has set aside.
+    public List<String> excuses() {
+        return details.figures().get(EXCUSES) instanceof List<?> quotes
+                ? quotes.stream().map(String::valueOf).toList()
+                : List.of();
+    }
+
+    public Finding withExcuses(List<String> quotes) {
+        return quotes.isEmpty() ? this : withFigure(EXCUSES, List.copyOf(quotes));
     }
 
     /// Makes a valid finding undecided, because its check was cut short or weakened. Other findings stay as they are.

@@ -164,7 +164,11 @@ public final class Judge {
                     new Verdict.Undecided("there is no check named \"" + name + "\""));
         }
         try {
-            return requireComparison(check.get().check(run, bounds));
+            return requireComparison(check.get().check(run, bounds))
+                    .withBounds(
+                            run.history().omissions().stream()
+                                    .map(Bound.Kind.PARTIAL_HISTORY::saying)
+                                    .toList());
         } catch (Exhausted e) {
             return Finding.undecided(name, "not decided: " + e.why());
         } catch (IllegalArgumentException e) {

@@ -62,15 +62,75 @@ final class ExcuseListTest {
                             "nemesis",
                             "ClientConnectionTest",
                             "anUnframedValueIsUnknownOnlyIfANodeWentDown");
+            case SESSION_ENDED ->
+                    new Guard(
+                            "checker",
+                            "HeldLocksTest",
+                            "aFaultThatHasEndedHidesNoSecondGrantInACalmSystem");
+            case CLOCK_CHANGED ->
+                    new Guard(
+                            "checker",
+                            "HeldLocksTest",
+                            "aClockFaultThatHasEndedHidesNoSecondGrant");
+            case DATA_ERASED ->
+                    new Guard("nemesis", "LoggedRulesTest", "aLaterErasureHidesNoForgottenVote");
+            case NOT_SAVED_YET ->
+                    new Guard(
+                            "nemesis",
+                            "LoggedRulesTest",
+                            "termsAndVotesBindOnceTheNodeHadTimeToSaveThem");
             case SIZE_REFUSED ->
                     new Guard("modules/search", "SizeRefusalTest", "aRefusalHidesNoWrongData");
             case NODE_COUNT_REFUSED ->
-                    new Guard("modules/search", "SizeRefusalTest", "aCrashRulesOutNoNumberOfNodes");
+                    new Guard(
+                            "modules/cli",
+                            "DoubtsIT",
+                            "segmentationFaultAtTheFirstStartIsAViolation");
             case VARYING_FIELD ->
                     new Guard(
                             "modules/application-checks",
                             "SerialCheckTest",
                             "aFieldThatOnlyAHoldChangesHidesNoOther");
+            case JOB_ATTEMPTS ->
+                    new Guard(
+                            "modules/application-checks",
+                            "SerialCheckTest",
+                            "onlyTheGrownCountOfAJobsAttemptsIsExcused");
+            case NUMBER_GAP ->
+                    new Guard(
+                            "modules/application-checks",
+                            "SerialCheckTest",
+                            "onlyTheNumbersOfRowsMayHaveAGap");
+            case LATE_JOB ->
+                    new Guard(
+                            "modules/application-checks",
+                            "SerialCheckTest",
+                            "aLateJobHidesNoDuplicate");
+            case LATER_RETRY ->
+                    new Guard(
+                            "modules/application-checks",
+                            "SerialCheckTest",
+                            "aRetryThatWasToldToWaitPassesOnlyIfALaterOneCompletesTheWork");
+            case CALL_OF_START ->
+                    new Guard(
+                            "modules/application-checks",
+                            "SerialCheckTest",
+                            "aCallOfTheStartHidesNoSecondEffect");
+            case ERROR_OF_HOLD ->
+                    new Guard(
+                            "modules/application-checks",
+                            "SerialCheckTest",
+                            "anAbortedTransactionHidesNoWrongData");
+            case READ_TOO_EARLY ->
+                    new Guard(
+                            "modules/search",
+                            "SerialSearchTest",
+                            "anAnomalyThatNothingExplainsIsUndecidedAlthoughItDoesNotShowAgain");
+            case LIMITED_OR_EXPIRED ->
+                    new Guard(
+                            "modules/application-checks",
+                            "OldObjectsTest",
+                            "aRateLimitHidesNoRequestThatNeverWorks");
             case ACCEPTED ->
                     new Guard(
                             "modules/application-checks",

@@ -6,10 +6,13 @@ import dev.ordeal.checker.commit.NodeEvent.Configuration;
 import dev.ordeal.checker.commit.NodeEvent.Role;
 import dev.ordeal.checker.commit.NodeEvent.Started;
 import dev.ordeal.checker.commit.NodeEvent.Vote;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A vote is recorded after it is durable, and a leader has voted for itself. After a crash between the two, only the next start
 /// records the vote that it finds. Other changes of the term may be recorded before a crash that loses them. That is allowed, so
-/// these records count only until the next restart. A program may also log a vote before it is durable, so
-/// a [Durability] says which events count for longer.
+/// these records count only until the next restart. A [Durability] says which events count for longer, and when a node may still
+/// forget one.
 public final class ElectionRules {
     /// The rule that a leader was elected. It needs the records of all nodes.
     public static final String MAJORITY = "a leader has the votes of a majority";
@@ -35,7 +38,8 @@ public final class ElectionRules {
 
     private record Candidate(@Nullable String node, long term) {}
 
-    private record Ballot(String candidate, NodeFact fact, boolean isDurable) {}
+    /// @param events those in which the node has voted for this candidate in this term
+    private record Ballot(String candidate, NodeFact fact, List<NodeEvent> events) {}
 
     /// Says whether a node must remember the term and the vote of an event after a restart.
     public interface Durability {
@@ -47,6 +51,13 @@ public final class ElectionRules {
                                 || ClusterFacts.leads(event);
 
         boolean isDurable(String node, NodeEvent event);
+
+        /// Decides whether the record explains why a node has forgotten a durable event. It is asked only about actual losses.
+        ///
+        /// @param later the event of a later life that shows the loss
+        default boolean excusesLoss(String node, NodeEvent forgotten, NodeEvent later) {
+            return false;
+        }
     }
 
     private ElectionRules(ClusterFacts facts, Durability durability, Breaches breaches) {
@@ -138,8 +149,11 @@ public final class ElectionRules {
             }
             Ballot known = ballots.get(term);
             if (known != null
-                    && !known.isDurable
-                    && known.fact.incarnation() != event.incarnation()) {
+                    && differ(known.candidate, vote)
+                    && (vote != null || event instanceof Started)
+                    && known.fact.incarnation() != event.incarnation()
+                    && known.events.stream().noneMatch(given -> mustRemember(node, given, event))) {
+                ballots.remove(term);
                 known = null;
             }
             NodeFact ballot = fact(node, event, term, "voted for " + vote);
@@ -168,17 +182,20 @@ public final class ElectionRules {
                 }
                 // In a logged start, a text such as 0 may stand for no vote.
                 if (event instanceof Vote || (known == null && facts.isComplete())) {
-                    boolean wasDurable =
-                            known != null && known.isDurable && known.candidate.equals(vote);
-                    ballots.put(
-                            term,
-                            new Ballot(
-                                    vote,
-                                    ballot,
-                                    wasDurable || durability.isDurable(node.node(), event)));
+                    List<NodeEvent> events = new ArrayList<>();
+                    if (known != null && known.candidate.equals(vote)) {
+                        events.addAll(known.events);
+                    }
+                    events.add(event);
+                    ballots.put(term, new Ballot(vote, ballot, events));
                 }
             }
         }
+    }
+
+    private boolean mustRemember(NodeStreams node, NodeEvent earlier, NodeEvent later) {
+        return durability.isDurable(node.node(), earlier)
+                && !durability.excusesLoss(node.node(), earlier, later);
     }
 
     /// Different lines may call one candidate `n2`, `2` and `10.0.0.2:7000`, so only names of one form are compared.
@@ -201,7 +218,7 @@ public final class ElectionRules {
     }
 
     private void terms(NodeStreams node) {
-        NodeFact durable = new NodeFact(node.node(), 0, 0, 0, "");
+        NavigableMap<Long, List<NodeEvent>> eventsByTerm = new TreeMap<>();
         NodeFact highestOfLife = null;
         int life = 0;
         for (NodeEvent event : node.events()) {
@@ -218,7 +235,11 @@ public final class ElectionRules {
             }
             long term = event.currentTerm();
             boolean starts = event instanceof Started || highestOfLife == null;
-            if (starts && term < durable.term() && facts.supports(NodeRule.TERM_KEPT)) {
+            NodeFact durable =
+                    starts && facts.supports(NodeRule.TERM_KEPT)
+                            ? findForgottenTerm(node, eventsByTerm, event)
+                            : null;
+            if (durable != null) {
                 NodeFact again = fact(node, event, term, "started in term " + term);
                 breaches.add(
                         "terms never go back: %s had %s in term %s, but started again in term %s",
@@ -233,16 +254,33 @@ public final class ElectionRules {
             if (highestOfLife == null || term > highestOfLife.term()) {
                 highestOfLife = fact(node, event, term, "was in term " + term);
             }
-            String by =
-                    switch (event) {
-                        case Vote vote -> vote.vote() == null ? "saved its term" : "voted";
-                        case Role role when role.leads() -> "become leader";
-                        case Started ignored -> "started";
-                        default -> "taken part";
-                    };
-            if (term > durable.term() && durability.isDurable(node.node(), event)) {
-                durable = fact(node, event, term, by);
+            eventsByTerm.computeIfAbsent(term, first -> new ArrayList<>()).add(event);
+        }
+    }
+
+    /// Finds the highest term above that of a start which the node had to remember; null if there is none. If there is none, it
+    /// removes the higher terms, so that later starts are not compared with them again.
+    private @Nullable NodeFact findForgottenTerm(
+            NodeStreams node, NavigableMap<Long, List<NodeEvent>> eventsByTerm, NodeEvent start) {
+        NavigableMap<Long, List<NodeEvent>> higher =
+                eventsByTerm.tailMap(start.currentTerm(), false);
+        for (List<NodeEvent> events : higher.descendingMap().values()) {
+            for (NodeEvent event : events) {
+                if (mustRemember(node, event, start)) {
+                    return fact(node, event, event.currentTerm(), describeEntering(event));
+                }
             }
         }
+        higher.clear();
+        return null;
+    }
+
+    private static String describeEntering(NodeEvent event) {
+        return switch (event) {
+            case Vote vote -> vote.vote() == null ? "saved its term" : "voted";
+            case Role role when role.leads() -> "become leader";
+            case Started ignored -> "started";
+            default -> "taken part";
+        };
     }
 }

@@ -4,14 +4,13 @@ import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Budget;
-import dev.ordeal.checker.events.FaultPeriods;
-import dev.ordeal.checker.history.NemesisEvent.Foreign;
-import dev.ordeal.checker.history.NemesisEvent.PhaseEntered;
+import dev.ordeal.checker.data.LockLosses.Loss;
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.linear.Plural;
-import dev.ordeal.checker.nodes.Invariants;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +20,9 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Checks that a lock stays with its holder until it is released, or [may expire][LockExpiry]. Its name says when that is:
 /// `lock expiry 2s`. [LockHolders] needs no such statement, but sees only the holds that a successful release has confirmed.
@@ -33,41 +35,30 @@ public final class HeldLocks extends DataRules {
     /// A lease may be this much shorter than stated, because clocks differ even without a fault.
     private static final double LEASE_TOLERANCE = 0.1;
 
-    /// A fault may take effect this long before its event is recorded.
-    private static final long INJECTION_NANOS = 2_000_000_000L;
-
-    /// A session may still time out this long after a fault has ended.
-    private static final long SESSION_TIMEOUT_NANOS = 40_000_000_000L;
-
-    private static final String CLOCK_FAULTS = "(?i).*(clock|bump|strobe|skew).*";
-
     private final LockExpiry expiry;
-    private final FaultPeriods faults;
+    private final LockLosses losses;
 
-    /// Whether the history is that of a run, which has recorded all faults.
-    private final boolean isRun;
+    /// A lock was granted, and was neither released nor at the end of its lease before `untilNanos`.
+    ///
+    /// @param loss the evidence that it may have ended earlier
+    /// @param doubtNanos from this time on, its session may have ended without such evidence
+    private record Hold(int acquire, long untilNanos, @Nullable Loss loss, long doubtNanos) {
+        long untilLossNanos() {
+            return loss == null ? untilNanos : Math.min(untilNanos, loss.fromNanos());
+        }
 
-    /// Whether the run was in `sim`, whose clock faults change monotonic clocks, which nothing sets right again.
-    private final boolean clocksStayWrong;
+        long untilDoubtNanos() {
+            return Math.min(untilLossNanos(), doubtNanos);
+        }
+    }
 
-    /// In a history of another tool, the time of the first event about clocks.
-    private final long foreignClockFaultNanos;
-
-    /// A lock was granted, and cannot have ended before `untilNanos`.
-    private record Hold(int acquire, long untilNanos) {}
+    /// Two holds of one lock at the same time, in the order of their grants.
+    private record Overlap(Hold first, Hold second) {}
 
     public HeldLocks(LockExpiry expiry, RunRecord run, Budget budget) {
         super(name(expiry), run.history(), budget);
-        this.clocksStayWrong = run.checks().contains(Invariants.NAME);
         this.expiry = expiry;
-        this.faults = new FaultPeriods(history);
-        this.isRun = history.nemesis(PhaseEntered.class).findAny().isPresent();
-        this.foreignClockFaultNanos =
-                history.nemesis(Foreign.class)
-                        .filter(event -> !isRun && event.f().matches(CLOCK_FAULTS))
-                        .mapToLong(Foreign::timeNanos)
-                        .min()
-                        .orElse(Long.MAX_VALUE);
+        this.losses = new LockLosses(history);
     }
 
     public static String name(LockExpiry expiry) {
@@ -96,18 +87,27 @@ public final class HeldLocks extends DataRules {
             byLock.computeIfAbsent(history.keyId(i), key -> new ArrayList<>()).add(i);
         }
         long grants = 0;
+        List<Overlap> overlaps = new ArrayList<>();
         for (List<Integer> operations : byLock.values()) {
             List<Hold> holds = findHolds(operations);
-            findSecondGrants(holds);
+            findOverlaps(holds, Hold::untilDoubtNanos).forEach(this::reportSecondGrant);
+            findOverlaps(holds, Hold::untilLossNanos).stream()
+                    .findFirst()
+                    .ifPresent(this::reportDoubt);
+            overlaps.addAll(findOverlaps(holds, Hold::untilNanos));
             grants += holds.size();
         }
         String valid =
                 "none of %s came while another client held the lock%s"
-                        .formatted(Plural.plain(grants, "grant"), describeExcuse());
-        return finding(valid, Compared.of(grants, Unit.HOLD), Map.of("grants", grants));
+                        .formatted(Plural.plain(grants, "grant"), describeExpiry());
+        Finding finding = finding(valid, Compared.of(grants, Unit.HOLD), Map.of("grants", grants));
+        // In a valid finding, each overlap has the evidence of a loss.
+        return finding.verdict() instanceof Verdict.Valid && !overlaps.isEmpty()
+                ? finding.withExcuses(List.of(quoteExcuse(overlaps)))
+                : finding;
     }
 
-    private String describeExcuse() {
+    private String describeExpiry() {
         return switch (expiry) {
             case LockExpiry.Lease lease ->
                     ", unless its lease of %s may have ended".formatted(lease.text());
@@ -121,6 +121,7 @@ public final class HeldLocks extends DataRules {
     private List<Hold> findHolds(List<Integer> operations) {
         Map<Integer, Releases> byOwner = new HashMap<>();
         Map<Integer, Releases> byProcess = new HashMap<>();
+        Map<Integer, Releases> failedByProcess = new HashMap<>();
         List<Integer> grants = new ArrayList<>();
         for (int i : operations) {
             budget.step();
@@ -131,7 +132,11 @@ public final class HeldLocks extends DataRules {
                     }
                 }
                 case "release", "unlock" -> {
-                    if (mayEndHold(i)) {
+                    if (history.outcome(i) == Outcome.FAILED) {
+                        failedByProcess
+                                .computeIfAbsent(history.processId(i), id -> new Releases())
+                                .add(i);
+                    } else {
                         byOwner.computeIfAbsent(history.argumentId(i), id -> new Releases()).add(i);
                         byProcess
                                 .computeIfAbsent(history.processId(i), id -> new Releases())
@@ -151,14 +156,36 @@ public final class HeldLocks extends DataRules {
                             byProcess
                                     .getOrDefault(history.processId(grant), none)
                                     .findFirst(grant));
-            holds.add(new Hold(grant, Math.min(releasedNanos, findEarliestExpiry(grant))));
+            long failedNanos =
+                    failedByProcess.getOrDefault(history.processId(grant), none).findFirst(grant);
+            holds.add(createHold(grant, releasedNanos, failedNanos));
         }
         return holds;
     }
 
-    /// A release that certainly had no effect leaves the lock held. But it may have failed because the session was gone.
-    private boolean mayEndHold(int release) {
-        return history.outcome(release) != Outcome.FAILED || expiry.equals(LockExpiry.SESSION);
+    /// @param failedNanos the time of the holder's first release that had no effect, perhaps because its session was gone
+    private Hold createHold(int grant, long releasedNanos, long failedNanos) {
+        long requestedNanos = history.invokedNanos(grant);
+        return switch (expiry) {
+            case LockExpiry.Never never -> new Hold(grant, releasedNanos, null, Long.MAX_VALUE);
+            case LockExpiry.Unstated unstated ->
+                    new Hold(grant, releasedNanos, null, requestedNanos);
+            case LockExpiry.Session session ->
+                    new Hold(
+                            grant,
+                            releasedNanos,
+                            losses.findEndOfSession(grant).orElse(null),
+                            losses.mayBeDisturbed(grant) ? requestedNanos : failedNanos);
+            case LockExpiry.Lease(Duration length) ->
+                    new Hold(
+                            grant,
+                            Math.min(
+                                    releasedNanos,
+                                    requestedNanos
+                                            + (long) (length.toNanos() * (1 - LEASE_TOLERANCE))),
+                            losses.findClockFault(grant).orElse(null),
+                            Long.MAX_VALUE);
+        };
     }
 
     /// Some releases of a lock.
@@ -180,76 +207,81 @@ public final class HeldLocks extends DataRules {
         }
     }
 
-    private long findEarliestExpiry(int grant) {
-        long requestedNanos = history.invokedNanos(grant);
-        return switch (expiry) {
-            case LockExpiry.Never never -> Long.MAX_VALUE;
-            case LockExpiry.Unstated unstated -> Long.MAX_VALUE;
-            case LockExpiry.Session session ->
-                    isRun
-                            ? findFirstFault(requestedNanos - SESSION_TIMEOUT_NANOS, ".*")
-                            : requestedNanos;
-            case LockExpiry.Lease(Duration length) ->
-                    Math.min(
-                            requestedNanos + (long) (length.toNanos() * (1 - LEASE_TOLERANCE)),
-                            Math.min(
-                                    findFirstFault(clocksStayWrong ? 0 : requestedNanos, "clock"),
-                                    foreignClockFaultNanos));
-        };
-    }
-
-    /// Finds when the first fault of some kinds may have begun, among those that had not ended by this time.
-    private long findFirstFault(long sinceNanos, String kinds) {
-        return faults.during(sinceNanos, Long.MAX_VALUE).stream()
-                .filter(period -> period.fault().fault().kind().matches(kinds))
-                .mapToLong(period -> period.fromNanos() - INJECTION_NANOS)
-                .min()
-                .orElse(Long.MAX_VALUE);
-    }
-
     /// Two grants contradict each other if each had returned before the lock of the other could end. Then neither can have come first.
-    private void findSecondGrants(List<Hold> holds) {
+    ///
+    /// @param untilNanos gives the time until which a hold is taken to last
+    private List<Overlap> findOverlaps(List<Hold> holds, ToLongFunction<Hold> untilNanos) {
+        // A lock cannot end before it was requested.
+        ToLongFunction<Hold> end =
+                hold -> Math.max(untilNanos.applyAsLong(hold), history.invokedNanos(hold.acquire));
+        List<Overlap> overlaps = new ArrayList<>();
         // For each time, the hold that lasts longest among those that had been granted by then.
         NavigableMap<Long, Hold> longest = new TreeMap<>();
         for (Hold hold : holds) {
             budget.step();
             long grantedNanos = history.returnedNanos(hold.acquire);
-            Map.Entry<Long, Hold> earlier = longest.lowerEntry(findEnd(hold));
-            if (earlier != null && findEnd(earlier.getValue()) > grantedNanos) {
-                reportSecondGrant(earlier.getValue(), hold);
+            long endNanos = end.applyAsLong(hold);
+            Map.Entry<Long, Hold> earlier = longest.lowerEntry(endNanos);
+            if (earlier != null && end.applyAsLong(earlier.getValue()) > grantedNanos) {
+                overlaps.add(new Overlap(earlier.getValue(), hold));
             }
-            if (longest.isEmpty() || findEnd(hold) > findEnd(longest.lastEntry().getValue())) {
+            if (longest.isEmpty() || endNanos > end.applyAsLong(longest.lastEntry().getValue())) {
                 longest.put(grantedNanos, hold);
             }
         }
+        return overlaps;
     }
 
-    /// A lock cannot end before it was requested.
-    private long findEnd(Hold hold) {
-        return Math.max(hold.untilNanos, history.invokedNanos(hold.acquire));
-    }
-
-    private void reportSecondGrant(Hold first, Hold second) {
-        String after =
-                Descriptions.span(
-                        history,
-                        history.returnedNanos(second.acquire)
-                                - history.invokedNanos(first.acquire));
+    private void reportSecondGrant(Overlap overlap) {
         String why =
                 switch (expiry) {
-                    case LockExpiry.Never never -> "locks never expire";
                     case LockExpiry.Session session -> "no fault can have ended its session";
                     case LockExpiry.Lease lease -> "its lease lasts " + lease.text();
-                    case LockExpiry.Unstated unstated -> "";
+                    case LockExpiry.Never never -> "locks never expire";
+                    case LockExpiry.Unstated unstated ->
+                            throw new IllegalStateException("each of its holds is in doubt");
                 };
-        if (!why.isEmpty()) {
-            broken(
-                    "second grant: %s succeeded within %s of %s, which had not released the lock, and %s",
-                    the(second.acquire), after, the(first.acquire), why);
-        } else if (!hasDoubt()) {
+        broken(
+                "second grant: %s succeeded within %s of %s, which had not released the lock, and %s",
+                the(overlap.second.acquire), formatSpan(overlap), the(overlap.first.acquire), why);
+    }
+
+    /// Names the first overlap that has no excuse. A violation outranks it.
+    private void reportDoubt(Overlap overlap) {
+        if (!hasDoubt()) {
             open(
-                    "%s succeeded within %s of %s, which had not released the lock. Say when a lock may expire: add  lock_expiry: never  to the description, or  session , or a lease such as  2s ; in Java, lockExpiry(…)",
-                    the(second.acquire), after, the(first.acquire));
+                    "%s. %s",
+                    describe(overlap),
+                    expiry.equals(LockExpiry.SESSION)
+                            ? "Nothing in the record shows that its session had ended. If a session can time out by itself, state its shortest timeout as a lease, such as  lock_expiry: 10s"
+                            : "Say when a lock may expire: add  lock_expiry: never  to the description, or  session , or a lease such as  2s ; in Java, lockExpiry(…)");
         }
+    }
+
+    private String quoteExcuse(List<Overlap> overlaps) {
+        Overlap overlap = overlaps.getFirst();
+        Loss loss =
+                Stream.of(overlap.first, overlap.second)
+                        .flatMap(hold -> Stream.ofNullable(hold.loss))
+                        .min(Comparator.comparingLong(Loss::fromNanos))
+                        .orElseThrow();
+        Excuse excuse =
+                expiry.equals(LockExpiry.SESSION) ? Excuse.SESSION_ENDED : Excuse.CLOCK_CHANGED;
+        return excuse.quote(describe(overlap) + ", but " + loss.evidence(), overlaps.size() - 1);
+    }
+
+    private String describe(Overlap overlap) {
+        return "%s succeeded within %s of %s, which had not released the lock"
+                .formatted(
+                        the(overlap.second.acquire),
+                        formatSpan(overlap),
+                        the(overlap.first.acquire));
+    }
+
+    private String formatSpan(Overlap overlap) {
+        return Descriptions.span(
+                history,
+                history.returnedNanos(overlap.second.acquire)
+                        - history.invokedNanos(overlap.first.acquire));
     }
 }

@@ -62,6 +62,18 @@ public enum Excuse {
     /// A response without a length has ended with its connection, and a node went down during that call.
     BODY_CUT("a node went down during the call"),
 
+    /// A lock was granted twice, and a fault or a call without an answer shows that the session of its holder may have ended.
+    SESSION_ENDED("its session may have ended"),
+
+    /// A lock was granted twice within its lease, and a clock fault was in force after it had been requested.
+    CLOCK_CHANGED("a clock fault may have shortened its lease"),
+
+    /// A node has forgotten a logged term or vote, and a fault has damaged or deleted its data in between.
+    DATA_ERASED("a fault had erased its data"),
+
+    /// A node has forgotten a term or vote, and had not run undisturbed for a second after it logged that.
+    NOT_SAVED_YET("it had no time to save that"),
+
     /// In the trial of a size, a request was refused or the client failed, and no check but that of progress is violated.
     SIZE_REFUSED("it tried longer values or more keys than the system accepts"),
 
@@ -70,6 +82,31 @@ public enum Excuse {
 
     /// In the serial check, a field also differs in a control in which the requests do not overlap.
     VARYING_FIELD("a delay alone changes it"),
+
+    /// In the serial check, a job's count of attempts has grown after a fault, and the field is that count or a trace of the attempt.
+    JOB_ATTEMPTS("it records the attempts of a job"),
+
+    /// In the serial check, rows that serial requests number without gaps have distinct numbers with a gap.
+    NUMBER_GAP("has a gap, but its numbers are distinct"),
+
+    /// In the serial check, a control in which the job runs as a whole after the second request has the same result.
+    LATE_JOB("a job that runs later gives the same result"),
+
+    /// In the serial check, a retry did not succeed, and the reads are right after a later one.
+    LATER_RETRY("a later one completed the work"),
+
+    /// In the serial check, a stub is called again after a fault, and it was called at the start but by no serial request.
+    CALL_OF_START("a start alone calls it"),
+
+    /// In the serial check, a race gave a server error, but the database had aborted a transaction, the request had waited for the
+    /// hold, or a control has the error too.
+    ERROR_OF_HOLD("an aborted transaction or the hold explains it"),
+
+    /// In a search, repetitions did not show an anomaly of the serial check again, and their reads changed late.
+    READ_TOO_EARLY("its reads may have come before late work"),
+
+    /// During an upgrade, a request got HTTP 429, or 404 or 410 for an object of an earlier batch.
+    LIMITED_OR_EXPIRED("a rate limit or an expired object explains it"),
 
     /// An entry under `accept` names this anomaly of the serial check, and its field.
     ACCEPTED("accepted");
@@ -86,6 +123,17 @@ public enum Excuse {
     /// What the output calls it. Histories and journals store these words, so they must not be changed.
     public String words() {
         return words;
+    }
+
+    /// Formats the note for evidence that this excuse has set aside.
+    ///
+    /// @param others the number of similar pieces of evidence that it has also set aside
+    public String quote(String evidence, int others) {
+        return "excused (%s): %s%s"
+                .formatted(
+                        words,
+                        evidence,
+                        others == 0 ? "" : ", and %s more like it".formatted(others));
     }
 
     /// Reads the words in a history. Of several excuses with commas between them, it returns the first.
@@ -124,9 +172,21 @@ public enum Excuse {
                     SUSPENSION,
                     TORN_LINE,
                     BODY_CUT,
+                    SESSION_ENDED,
+                    CLOCK_CHANGED,
+                    DATA_ERASED,
+                    NOT_SAVED_YET,
                     SIZE_REFUSED,
                     NODE_COUNT_REFUSED,
                     VARYING_FIELD,
+                    JOB_ATTEMPTS,
+                    NUMBER_GAP,
+                    LATE_JOB,
+                    LATER_RETRY,
+                    CALL_OF_START,
+                    ERROR_OF_HOLD,
+                    READ_TOO_EARLY,
+                    LIMITED_OR_EXPIRED,
                     ACCEPTED ->
                     Optional.empty();
         };

@@ -53,12 +53,13 @@ record EdnFormat(String name, boolean keyed) implements HistoryFormat {
                     }
                 }
                 if (vector && !parser.closed()) {
-                    events.note("the vector is not closed: the history was probably cut off");
+                    events.noteOmission(
+                            "the vector is not closed: the history was probably cut off");
                 }
             } catch (HistoryFormatException e) {
                 throw e.in(line);
             } catch (EOFException e) {
-                events.note(
+                events.noteOmission(
                         "the last operation, from line %s on, is cut off and was left out"
                                 .formatted(line));
             }

@@ -58,7 +58,7 @@ record EtcdFormat(String name) implements HistoryFormat {
         RequestFields unread = new RequestFields(how.vocabulary());
         JsonObjects.read(
                 file,
-                builder::note,
+                builder::noteOmission,
                 (line, object) -> {
                     Request request = request(line, object, unit);
                     requests.add(request);

@@ -22,7 +22,7 @@ record JepsenJsonFormat(String name) implements HistoryFormat {
     @Override
     public History read(Path file, Import how) throws IOException {
         JepsenEvents events = new JepsenEvents(how, FileClock.of(file, how));
-        JsonObjects.read(file, events::note, events::add);
+        JsonObjects.read(file, events::noteOmission, events::add);
         return events.history();
     }
 }

@@ -57,7 +57,7 @@ record LogFormat(String name, boolean log) implements HistoryFormat {
                 next = in.readLine();
                 if (next == null && !whole) {
                     // Even a valid line may lack the last digits of its value.
-                    events.note(
+                    events.noteOmission(
                             "the last line (%s) has no end, and was left out: it was probably cut off"
                                     .formatted(number));
                     break;

@@ -570,10 +570,12 @@ final class Operations {
                 notes.add(
                         "line %s: the error \"%s\" was taken for an unknown outcome; if it means success, write ok"
                                 .formatted(line, error)));
-        if (conditional && !versioned) {
-            notes.add("a put names a version, which only --model versioned-put checks");
-        }
         return notes;
+    }
+
+    /// Whether a put names the version that it replaces, and the model does not look at that.
+    boolean hasUncheckedVersion() {
+        return conditional && !versioned;
     }
 
     /// Passes on the names of a line's unused fields, for a note.

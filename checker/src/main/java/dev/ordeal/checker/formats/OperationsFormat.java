@@ -105,6 +105,9 @@ record OperationsFormat(String name) implements HistoryFormat {
         }
         clock.notes().forEach(events::note);
         words.notes().forEach(events::note);
+        if (words.hasUncheckedVersion()) {
+            events.noteOmission("a put names a version, which only --model versioned-put checks");
+        }
         if (found.stream().anyMatch(one -> envelope.stamp(one.fields) != null)) {
             events.note(
                     "each operation has one time, and how long it took: it may have begun or ended then, so it counts as open from that long before to that long after");
@@ -146,7 +149,7 @@ record OperationsFormat(String name) implements HistoryFormat {
         PorcupineEvents pairs = new PorcupineEvents();
         JsonObjects.read(
                 file,
-                events::note,
+                events::noteOmission,
                 (line, object) -> {
                     if (pairs.isEmpty() && !PorcupineEvents.isEvent(object)) {
                         sink.take(line, object);

@@ -29,7 +29,7 @@ record TipocketFormat(String name) implements HistoryFormat {
         Map<Object, Operations.Request> open = new HashMap<>();
         JsonObjects.read(
                 file,
-                events::note,
+                events::noteOmission,
                 (line, object) -> {
                     if ("dump".equals(object.get("action"))) {
                         events.note(

@@ -468,7 +468,7 @@ final class Answers {
                 ended(HistoryBuilder.FAILED, Values.NONE, absent ? "absent" : "refused");
             }
             if (row == Row.LOCK && denial == Denial.NOT_DONE) {
-                notes.add(
+                builder.noteOmission(
                         "refusals of a lock were not checked, because a client may give up while it is free; --model lease-lock checks them");
             }
         }

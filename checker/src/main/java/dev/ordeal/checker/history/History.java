@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Methods with `Id` in their names return numbers in [#values] for the engines; [#operation] is for people.
 public final class History {
-    /// The note of a history whose reads of nil have no result, because the user has said that nil means unknown.
-    static final String NIL_IS_UNKNOWN = "a read of nil was taken as a read of any value";
-
     /// The return rank of an operation that may still take effect.
     public static final int NEVER = Integer.MAX_VALUE;
 
@@ -199,7 +196,12 @@ public final class History {
 
     /// Whether it has reads of nil, which the user has asked to take as reads of any value.
     public boolean takesNilForUnknown() {
-        return notes().contains(NIL_IS_UNKNOWN);
+        return columns.takesNilForUnknown;
+    }
+
+    /// Those of its [#notes] that name a part of its file which no check sees, such as a last line that is cut off.
+    public List<String> omissions() {
+        return List.copyOf(columns.omissions);
     }
 
     /// Notes about how this history was read: a torn last line, options that were used.

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,12 @@ public final class HistoryBuilder {
 
         /// Whether the times are real.
         boolean timed = true;
+
+        /// Whether it has reads of nil without a result, because the user has said that nil means unknown.
+        boolean takesNilForUnknown;
+
+        /// The notes about what the file has, or had, and no check will see.
+        final Set<String> omissions = new LinkedHashSet<>();
 
         long endNanos;
         int size;
@@ -144,6 +152,12 @@ public final class HistoryBuilder {
     /// Adds a note about this history for readers of the verdict.
     public void note(String note) {
         notes.add(note);
+    }
+
+    /// Adds a note about a part of the file that was left out, although it could show a violation.
+    public void noteOmission(String note) {
+        note(note);
+        columns.omissions.add(note);
     }
 
     /// Notes that the file had no times, so that event numbers replace them.
@@ -431,7 +445,7 @@ public final class HistoryBuilder {
         forgetReturns();
         Spellings.unify(columns).forEach(this::note);
         if (columns.how.model().equals("semaphore") && Permits.replaceTokens(columns)) {
-            note(
+            noteOmission(
                     "a release names the token of an acquire, and returns its permits; the tokens themselves were not checked");
         }
         if (columns.how.model().endsWith("lock")) {

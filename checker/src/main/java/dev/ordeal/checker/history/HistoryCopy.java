@@ -68,6 +68,8 @@ class HistoryCopy {
     private void copyRest() {
         history.nemesis().forEach(copy::passed);
         history.notes().forEach(copy::note);
+        copy.columns.omissions.addAll(history.omissions());
+        copy.columns.takesNilForUnknown = history.takesNilForUnknown();
         if (!history.timed()) {
             copy.untimed();
         }

@@ -515,9 +515,10 @@ final class HistoryLines {
             builder.untimed();
         }
         if (nils) {
+            columns.takesNilForUnknown = how.conventions().nilIsUnknown();
             builder.note(
                     how.conventions().nilIsUnknown()
-                            ? History.NIL_IS_UNKNOWN
+                            ? "a read of nil was taken as a read of any value"
                             : "a read of nil was taken as absent");
         }
         operations.notes().forEach(builder::note);

@@ -196,6 +196,11 @@ public final class JepsenEvents {
         builder.note(note);
     }
 
+    /// See [HistoryBuilder#noteOmission].
+    public void noteOmission(String note) {
+        builder.noteOmission(note);
+    }
+
     /// Adds a field to the note about those that were not used.
     public void noteUnused(String field) {
         lines.noteUnused(field);
@@ -215,7 +220,7 @@ public final class JepsenEvents {
         waiting.forEach(one ->
                 HistoryFormatException.within(one.line, () -> take(one.line, one.operation)));
         if (unnamed > 0) {
-            note(
+            noteOmission(
                     "the file has only completions and no invocations: their timing is unknown, and every transaction was taken to overlap with all others");
         }
         return lines.history(true);

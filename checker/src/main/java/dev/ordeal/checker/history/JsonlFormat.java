@@ -17,7 +17,7 @@ record JsonlFormat(String name) implements HistoryFormat {
         }
         // Sorting needs all lines at once, which the fast reader never keeps.
         JepsenEvents events = new JepsenEvents(how, FileClock.of(file, how));
-        JsonObjects.read(file, events::note, events::add);
+        JsonObjects.read(file, events::noteOmission, events::add);
         return events.history();
     }
 

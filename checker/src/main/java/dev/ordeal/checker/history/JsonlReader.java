@@ -68,7 +68,7 @@ final class JsonlReader {
                     throw new HistoryFormatException(
                             line, "not JSON: " + JsonObjects.firstSentence(reason));
                 }
-                lines.builder.note(
+                lines.builder.noteOmission(
                         "the last line (%s) is cut off and was left out: the run was probably killed"
                                 .formatted(line));
             }

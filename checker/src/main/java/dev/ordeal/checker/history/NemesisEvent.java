@@ -205,7 +205,7 @@ public sealed interface NemesisEvent {
             return new NodeFailed(timeNanos, node, "", ASSERTION + assertion, log, null);
         }
 
-        /// Some output of a node was lost or could not be checked. That is no finding, but it may hide one.
+        /// Some output of a node could not be checked, or the cluster has weakened its test. That is no finding, but it may hide one.
         public static NodeFailed unchecked(long timeNanos, String node, String why) {
             return new NodeFailed(
                     timeNanos, node, "", why, List.of(), null, /* isUnchecked= */ true, null);

@@ -28,6 +28,7 @@ import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeRule;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.commit.WriteCounts;
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
 import dev.ordeal.checker.history.Outcome;
@@ -169,8 +170,10 @@ public final class NodeChecks {
         }
         int torn = entryCount(run.logged()) - entryCount(facts.nodes());
         String sentence =
-                "commit left out %s that other nodes logged differently, because the log line looked torn"
-                        .formatted(torn == 1 ? "1 entry" : torn + " entries");
+                "commit left out %s that other nodes logged differently, because %s"
+                        .formatted(
+                                torn == 1 ? "1 entry" : torn + " entries",
+                                Excuse.TORN_LINE.words());
         return torn == 0 ? finding : finding.withBound(Bound.Kind.INCOMPLETE_LOG, sentence);
     }
 
@@ -246,22 +249,25 @@ public final class NodeChecks {
                 isLogged
                         ? "the logs of %s name %s: " + statements(facts)
                         : "%s had at most one leader in each of %s, and voted at most once in a term";
+        LoggedDurability ofLogs = new LoggedDurability(run);
         Finding finding =
                 nodes(
-                        ELECTION,
-                        run.history(),
-                        nodes,
-                        found ->
-                                ElectionRules.check(
-                                        facts,
-                                        isLogged
-                                                ? new LoggedDurability(run)
-                                                : ElectionRules.Durability.RECORDED,
-                                        budget,
-                                        found),
-                        Optional::empty,
-                        kept.formatted(compared.words(Unit.NODE), compared.words(Unit.TERM)),
-                        compared);
+                                ELECTION,
+                                run.history(),
+                                nodes,
+                                found ->
+                                        ElectionRules.check(
+                                                facts,
+                                                isLogged
+                                                        ? ofLogs
+                                                        : ElectionRules.Durability.RECORDED,
+                                                budget,
+                                                found),
+                                Optional::empty,
+                                kept.formatted(
+                                        compared.words(Unit.NODE), compared.words(Unit.TERM)),
+                                compared)
+                        .withExcuses(ofLogs.quoteExcuses());
         List<String> leaders =
                 nodes.stream()
                         .filter(node -> node.events().stream().anyMatch(ClusterFacts::leads))

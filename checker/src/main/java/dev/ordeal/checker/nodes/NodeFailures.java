@@ -81,9 +81,7 @@ public final class NodeFailures {
     }
 
     /// Quotes the failures that were excused: the first of each kind, and the number of the others.
-    ///
-    /// @return the quotes by their kind, which is the same in other runs
-    public static Map<String, String> quoteExcused(History history) {
+    public static List<String> quoteExcused(History history) {
         Map<String, List<NodeFailed>> byKind = new LinkedHashMap<>();
         for (NodeFailed failed : history.nemesis(NodeFailed.class).toList()) {
             if (failed.excuse() != null) {
@@ -91,18 +89,15 @@ public final class NodeFailures {
                 byKind.computeIfAbsent(kind, first -> new ArrayList<>()).add(failed);
             }
         }
-        Map<String, String> quotes = new LinkedHashMap<>();
-        byKind.forEach(
-                (kind, alike) -> quotes.put(kind, quote(alike.getFirst(), alike.size() - 1)));
-        return quotes;
+        return byKind.values().stream().map(NodeFailures::quoteFirst).toList();
     }
 
-    private static String quote(NodeFailed first, int others) {
-        return "excused (%s): %s%s"
-                .formatted(
-                        Objects.requireNonNull(first.excuse()).words(),
+    private static String quoteFirst(List<NodeFailed> alike) {
+        NodeFailed first = alike.getFirst();
+        return Objects.requireNonNull(first.excuse())
+                .quote(
                         Invariants.timed(Printable.line(first.sentence()), first.timeNanos()),
-                        others == 0 ? "" : ", and %s more like it".formatted(others));
+                        alike.size() - 1);
     }
 
     private static String ruleOf(NodeFailed failed) {

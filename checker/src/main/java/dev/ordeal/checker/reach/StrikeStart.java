@@ -1,7 +1,9 @@
 package dev.ordeal.checker.reach;
 
+import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,15 @@ public record StrikeStart(int strike, @Nullable String leader, boolean hitsLeade
             fields.put("hitsLeader", hitsLeader);
         }
         return new Foreign(timeNanos, EVENT, fields);
+    }
+
+    /// Finds the time at which each strike of a history began, by its id.
+    public static Map<Integer, Long> findTimes(History history) {
+        Map<Integer, Long> times = new HashMap<>();
+        for (NemesisEvent event : history.nemesis()) {
+            of(event).ifPresent(start -> times.putIfAbsent(start.strike, event.timeNanos()));
+        }
+        return times;
     }
 
     static Optional<StrikeStart> of(NemesisEvent event) {

@@ -3,6 +3,7 @@ package dev.ordeal.checker.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.Expectations;
+import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
@@ -12,7 +13,6 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
-import dev.ordeal.checker.nodes.Invariants;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -25,10 +25,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class HeldLocksTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private static Verdict check(LockExpiry expiry, History history, String... otherChecks) {
-        RunRecord run =
-                new RunRecord(history, List.of(), List.of(otherChecks), Expectations.none());
-        return new HeldLocks(expiry, run, Bounds.defaults().start()).check().verdict();
+    private static Finding judge(LockExpiry expiry, History history) {
+        RunRecord run = new RunRecord(history, List.of(), List.of(), Expectations.none());
+        return new HeldLocks(expiry, run, Bounds.defaults().start()).check();
+    }
+
+    private static Verdict check(LockExpiry expiry, History history) {
+        return judge(expiry, history).verdict();
+    }
+
+    /// Adds a fault such as `kill` or `tcp:split` that lasts for a second.
+    private static void strike(HistoryBuilder log, String fault, long seconds) {
+        String[] parts = (fault + ":").split(":", -1);
+        FaultRef strike = new FaultRef(1, parts[0], fault, parts[1], "");
+        List<String> nodes = List.of("n1");
+        log.nemesis(
+                new NemesisEvent.FaultInjected(
+                        seconds * SECOND, strike, nodes, List.of(), List.of()));
+        log.nemesis(new NemesisEvent.FaultLifted((seconds + 1) * SECOND, strike, nodes));
     }
 
     private static void invoke(
@@ -60,7 +74,10 @@ final class HeldLocksTest {
         "20s, clock,, valid",
         "session,,, violated",
         "session, partition,, valid",
-        "session,, failed, valid"
+        "session, tcp:split,, violated",
+        "session,, failed, valid",
+        "session,, refused, undecided",
+        "session, partition, refused, valid"
     })
     void aSecondGrantIsJudgedByWhatTheSystemStates(
             String expiry, String fault, String release, String verdict) {
@@ -68,18 +85,14 @@ final class HeldLocksTest {
         log.nemesis(new NemesisEvent.PhaseEntered(0, RunPhase.LOAD));
         grant(log, 100, "a");
         if (fault != null) {
-            FaultRef strike = new FaultRef(1, fault, fault, "", "");
-            List<String> nodes = List.of("n1");
-            log.nemesis(
-                    new NemesisEvent.FaultInjected(
-                            104 * SECOND, strike, nodes, List.of(), List.of()));
-            log.nemesis(new NemesisEvent.FaultLifted(105 * SECOND, strike, nodes));
+            strike(log, fault, 104);
         }
         if (release != null) {
             invoke(log, 106 * SECOND, "a", "release", "a");
             switch (release) {
                 case "ok" -> log.ok(107 * SECOND, "a", new Result.Unknown());
                 case "failed" -> log.fail(107 * SECOND, "a", "connection refused");
+                case "refused" -> log.fail(107 * SECOND, "a", "not the holder");
                 default -> log.unknown(107 * SECOND, "a", "timed out");
             }
         }
@@ -88,24 +101,76 @@ final class HeldLocksTest {
         Verdict found = check(LockExpiry.parse(expiry).orElse(LockExpiry.UNSTATED), log.build());
 
         assertThat(found.label()).isEqualTo(verdict);
-        assertThat(found.sentence().contains("lock_expiry: never"))
+        assertThat(found.sentence().contains("lock_expiry: "))
                 .isEqualTo(verdict.equals("undecided"));
     }
 
-    @Test
-    void aClockFaultThatHasEndedExcusesOnlyInSim() {
+    /// A fault ends, and then two clients get the lock, at 100 s and 101 s.
+    private static History grantTwiceAfter(
+            String fault, long seconds, boolean isAnyCallUnanswered) {
         HistoryBuilder log = new HistoryBuilder();
-        FaultRef strike = new FaultRef(1, "clock", "clock", "", "");
-        List<String> nodes = List.of("n1");
-        log.nemesis(new NemesisEvent.FaultInjected(SECOND, strike, nodes, List.of(), List.of()));
-        log.nemesis(new NemesisEvent.FaultLifted(2 * SECOND, strike, nodes));
+        log.nemesis(new NemesisEvent.PhaseEntered(0, RunPhase.LOAD));
+        strike(log, fault, seconds);
         grant(log, 100, "a");
+        if (isAnyCallUnanswered) {
+            invoke(log, 100 * SECOND + 2, "c", "acquire", "c");
+            log.unknown(100 * SECOND + 3, "c", "connection reset");
+        }
         grant(log, 101, "b");
-        History history = log.build();
-        LockExpiry lease = LockExpiry.lease(Duration.ofSeconds(5));
+        return log.build();
+    }
 
-        assertThat(check(lease, history)).isInstanceOf(Verdict.Violated.class);
-        assertThat(check(lease, history, Invariants.NAME)).isInstanceOf(Verdict.Valid.class);
+    @Test
+    void aClockFaultThatHasEndedHidesNoSecondGrant() {
+        assertThat(
+                        check(
+                                LockExpiry.lease(Duration.ofSeconds(5)),
+                                grantTwiceAfter("clock", 95, false)))
+                .isInstanceOf(Verdict.Violated.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "95, false, undecided",
+        "95, true, valid",
+        "50, false, violated",
+        "50, true, violated"
+    })
+    void aFaultThatHasEndedHidesNoSecondGrantInACalmSystem(
+            long seconds, boolean isAnyCallUnanswered, String verdict) {
+        assertThat(
+                        check(
+                                        LockExpiry.SESSION,
+                                        grantTwiceAfter("kill", seconds, isAnyCallUnanswered))
+                                .label())
+                .isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "session, its session may have ended",
+        "20s, a clock fault may have shortened its lease"
+    })
+    void anExcusedGrantIsQuotedWithItsEvidence(String expiry, String excuse) {
+        HistoryBuilder log = new HistoryBuilder();
+        grant(log, 100, "a");
+        strike(log, "clock", 104);
+        grant(log, 110, "b");
+
+        assertThat(judge(LockExpiry.parse(expiry).orElseThrow(), log.build()).excuses())
+                .singleElement()
+                .asString()
+                .startsWith("excused (" + excuse + "): ")
+                .endsWith("which had not released the lock, but the fault clock was in force");
+    }
+
+    @Test
+    void aRecordedHistoryWithoutANemesisDoesNotShowThatASessionHasEnded() {
+        HistoryBuilder log = new HistoryBuilder();
+        grant(log, 100, "a");
+        grant(log, 110, "b");
+
+        assertThat(check(LockExpiry.SESSION, log.build())).isInstanceOf(Verdict.Undecided.class);
     }
 
     @ParameterizedTest

@@ -75,7 +75,7 @@ class NodeFailuresTest {
         builder.nemesis(failure(7, "", "FATAL bye").excusedBy(Excuse.STOPPING));
         builder.nemesis(failure(8, "", "panic: x"));
 
-        assertThat(NodeFailures.quoteExcused(builder.build()).values())
+        assertThat(NodeFailures.quoteExcused(builder.build()))
                 .containsExactly(
                         "excused (its disk failed): n1 ended by itself: exit code 2, no space for 7 (at 5.000 s), and 1 more like it",
                         "excused (it was being stopped): n1 wrote to its log: FATAL bye (at 7.000 s)");

@@ -225,6 +225,14 @@ public interface Cluster extends AutoCloseable {
         return CompletableFuture.completedFuture(null);
     }
 
+    /// Finds where the cluster itself has weakened the test of a machine, as when a fault could not reach its data. Call it at the end
+    /// of a run.
+    ///
+    /// @return the cause and its remedy, by the name of the machine
+    default Map<String, String> findDoubts() {
+        return Map.of();
+    }
+
     /// For each node that should be running, the index of the latest applied entry that has been read from its log, or -1.
     default Map<NodeId, Long> loggedIndexes() {
         return Map.of();

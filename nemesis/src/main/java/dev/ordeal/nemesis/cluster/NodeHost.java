@@ -174,6 +174,11 @@ public interface NodeHost extends Shells, AutoCloseable {
     /// of the run.
     default void requireUndisturbed(NodeId node) {}
 
+    /// See [dev.ordeal.nemesis.cluster.Cluster#findDoubts].
+    default Map<String, String> findDoubts() {
+        return Map.of();
+    }
+
     /// Where it reports failures of its environment; empty if it depends on no engine and no commands.
     default Optional<Incidents> incidents() {
         return Optional.empty();

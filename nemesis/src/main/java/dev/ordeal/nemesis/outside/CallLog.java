@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// The requests that the stubs of a run received, and what the user must know about them. Any thread may call it.
@@ -15,11 +16,14 @@ public final class CallLog {
     private static final int MAX_CALLS = 50_000;
     private static final int MAX_PROBLEMS = 5;
 
+    /// Fewer failed handshakes may all have met a fault.
+    private static final int MIN_FAILED_HANDSHAKES = 3;
+
     private final List<ObjectNode> calls = new ArrayList<>();
     private final Set<String> calledRoutes = new HashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
     private final Set<String> trusting = new HashSet<>();
-    private final Set<String> failedHandshakes = new TreeSet<>();
+    private final Map<String, List<Ends>> failedHandshakes = new TreeMap<>();
     private long leftOut;
 
     /// The two ends of a connection.
@@ -79,7 +83,29 @@ public final class CallLog {
     }
 
     synchronized void handshakeEnded(Ends ends, boolean hasSucceeded) {
-        (hasSucceeded ? trusting : failedHandshakes).add(ends.machines());
+        if (hasSucceeded) {
+            trusting.add(ends.machines());
+        } else {
+            failedHandshakes.computeIfAbsent(ends.machines(), first -> new ArrayList<>()).add(ends);
+        }
+    }
+
+    /// Finds the machines that cannot reach a stub, because they do not trust its certificate. Their calls to it were not tested.
+    ///
+    /// @return the cause and its remedy, by the name of the machine
+    public synchronized Map<String, String> findDistrust() {
+        Map<String, String> byMachine = new TreeMap<>();
+        failedHandshakes.forEach((machines, failed) -> {
+            if (!trusting.contains(machines) && failed.size() >= MIN_FAILED_HANDSHAKES) {
+                byMachine.putIfAbsent(failed.getFirst().from, describeDistrust(machines));
+            }
+        });
+        return byMachine;
+    }
+
+    private static String describeDistrust(String machines) {
+        return "every TLS handshake from %s failed: if the program has its own trust store, add %s to it, or let it use http://"
+                .formatted(machines, CertificateAuthority.FILE);
     }
 
     /// A JSON object for each request, one in each line.
@@ -91,12 +117,9 @@ public final class CallLog {
     /// What suggests that the stubs do not fit the application. A single failed handshake does not: faults cause those, too.
     public synchronized List<String> notes(Set<String> routes) {
         List<String> notes = new ArrayList<>(problems);
-        failedHandshakes.stream()
+        failedHandshakes.keySet().stream()
                 .filter(machines -> !trusting.contains(machines))
-                .forEach(machines ->
-                        notes.add(
-                                "every TLS handshake from %s failed: if the program has its own trust store, add %s to it, or let it use http://"
-                                        .formatted(machines, CertificateAuthority.FILE)));
+                .forEach(machines -> notes.add(describeDistrust(machines)));
         List<String> uncalled =
                 routes.stream().filter(route -> !calledRoutes.contains(route)).toList();
         if (!uncalled.isEmpty()) {

@@ -311,6 +311,7 @@ final class Incarnation implements Host {
             if (!machine.hasBeenFull) {
                 throw new UncheckedIOException(machine.id + "'s disk failed", e);
             }
+            machine.failsOnFullDisk("an exception", e);
             end();
             var unused = cluster.start(); // again, as its operator would
         } catch (InterruptedException e) {

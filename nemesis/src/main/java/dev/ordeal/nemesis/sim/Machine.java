@@ -1,5 +1,8 @@
 package dev.ordeal.nemesis.sim;
 
+import dev.ordeal.checker.failure.Excuse;
+import dev.ordeal.checker.failure.FailureOutput;
+import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
@@ -15,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -110,7 +114,9 @@ final class Machine {
             process = new Incarnation(this);
             flipped = false;
         } catch (DamagedDiskException e) {
-            if (!flipped) {
+            if (flipped) {
+                reportRefusal("it refused to start", e, Excuse.BIT_FLIPPED);
+            } else {
                 cluster.breaches.broken(
                         "persistence", id + " does not start: " + e.getMessage(), id);
             }
@@ -119,13 +125,42 @@ final class Machine {
             if (!full) {
                 throw new ClusterException(id + " does not start: " + e.getMessage(), e);
             }
+            failsOnFullDisk("it refused to start", e);
         } catch (RuntimeException e) {
             fails(e);
         }
     }
 
+    /// Judges an exception of a node whose disk is full or has been. It is excused only if it, or a cause of it, reports a disk error.
+    ///
+    /// @param exit what has become of the process, in place of an exit code
+    void failsOnFullDisk(String exit, IOException e) {
+        List<String> causes =
+                Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                        .map(Throwable::toString)
+                        .toList();
+        FailureOutput output = FailureOutput.ofLine(List.of(String.join(": ", causes)), 0);
+        if (Excuse.DISK_FAILED.findEvidence(output).isPresent()) {
+            reportRefusal(exit, e, Excuse.DISK_FAILED);
+        } else {
+            fails(e);
+        }
+    }
+
+    private void reportRefusal(String exit, IOException e, Excuse excuse) {
+        cluster.reportFailure(
+                new NodeFailed(
+                                cluster.time.nanos(),
+                                id.name(),
+                                exit,
+                                String.valueOf(e.getMessage()),
+                                List.of(),
+                                null)
+                        .excusedBy(excuse));
+    }
+
     /// The process ended by an error of its own, which a correct service never has.
-    void fails(RuntimeException e) {
+    void fails(Exception e) {
         cluster.breaches.broken(
                 "a node runs until it is stopped",
                 "%s ends with %s%s".formatted(id, e, where(e).map(at -> " in " + at).orElse("")),
@@ -133,7 +168,7 @@ final class Machine {
     }
 
     /// The line of the service. An exception often comes from a method of the JDK, which says little about the reason.
-    private static Optional<StackTraceElement> where(RuntimeException e) {
+    private static Optional<StackTraceElement> where(Exception e) {
         // False comes before true.
         return Stream.of(e.getStackTrace()).min(Comparator.comparing(Machine::isOfTheJdk));
     }

@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.sim;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
@@ -93,6 +94,7 @@ public final class SimulatedCluster implements Cluster {
     boolean losesAllUnsyncedData;
     private final SimulatedSystem system;
     final Breaches breaches = new Breaches();
+    private Consumer<NodeFailed> failureListener = failure -> {};
 
     /// Null if nobody reads the record.
     private final @Nullable MessageLog messages;
@@ -735,6 +737,16 @@ public final class SimulatedCluster implements Cluster {
     @Override
     public CompletableFuture<Breach> breach() {
         return breaches.first();
+    }
+
+    @Override
+    public void onNodeFailure(Consumer<NodeFailed> listener) {
+        failureListener = listener;
+    }
+
+    /// Records an excused failure of a node. Any other is a [breach][#breach].
+    void reportFailure(NodeFailed failure) {
+        failureListener.accept(failure);
     }
 
     @Override

@@ -23,6 +23,9 @@ public interface FromImages {
 
     Container container(NodeId node);
 
+    /// Names the settings of the containers that the simulation does not honour; empty if there are none.
+    Optional<String> describeIgnoredSettings();
+
     /// That of a node or a job.
     default EntryPoint entryPoint(NodeId machine) {
         return EntryPoint.DEFAULT;

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What a reader of the verdict must know about the containers of a run. The simulation leaves it in the directory of the nodes.
 public record ContainerNotes(Path nodes) {
     private static final String FILE = "container-notes.txt";
-    private static final String UNAFFECTED_FILE = "unaffected-files.txt";
     private static final int MAX_NAMED = 5;
 
     void add(String sentence) {
@@ -25,22 +25,31 @@ public record ContainerNotes(Path nodes) {
         append(FILE, items, sentence);
     }
 
-    /// The same for files that faults could not reach, which are a bound of the verdict.
-    void addUnaffected(Collection<?> files, String sentence) {
-        append(UNAFFECTED_FILE, files, sentence);
+    /// The same for a sentence that is a bound of the verdict.
+    void addBound(Bound.Kind kind, Collection<?> items, String sentence) {
+        append(fileOf(kind), items, sentence);
+    }
+
+    private static String fileOf(Bound.Kind kind) {
+        return kind.id() + ".txt";
     }
 
     private void append(String file, Collection<?> items, String sentence) {
         if (!items.isEmpty()) {
-            String named =
-                    items.stream()
-                            .limit(MAX_NAMED)
-                            .map(Object::toString)
-                            .collect(Collectors.joining(", "));
-            String more =
-                    items.size() > MAX_NAMED ? " and " + (items.size() - MAX_NAMED) + " more" : "";
-            Program.append(nodes.resolve(file), sentence.formatted(named + more) + "\n");
+            Program.append(nodes.resolve(file), sentence.formatted(nameFirst(items)) + "\n");
         }
+    }
+
+    /// Names the first few items, and counts the others.
+    static String nameFirst(Collection<?> items) {
+        String named =
+                items.stream()
+                        .limit(MAX_NAMED)
+                        .map(Object::toString)
+                        .collect(Collectors.joining(", "));
+        return items.size() > MAX_NAMED
+                ? named + " and " + (items.size() - MAX_NAMED) + " more"
+                : named;
     }
 
     public List<String> sentences() {
@@ -48,8 +57,8 @@ public record ContainerNotes(Path nodes) {
     }
 
     public List<Bound> bounds() {
-        return read(nodes.resolve(UNAFFECTED_FILE)).stream()
-                .map(Bound.Kind.UNAFFECTED_FILES::saying)
+        return Stream.of(Bound.Kind.UNAFFECTED_FILES, Bound.Kind.DIFFERENT_SETUP)
+                .flatMap(kind -> read(nodes.resolve(fileOf(kind))).stream().map(kind::saying))
                 .toList();
     }
 

@@ -9,7 +9,6 @@ import dev.ordeal.virtual.world.Disk;
 import dev.ordeal.virtual.world.SharedFiles;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The files of all machines of a run that have images. They are laid out together, because the containers may share volumes. To be used
@@ -124,13 +124,16 @@ final class ImageFiles {
         return Objects.requireNonNull(containers.get(machine));
     }
 
+    /// Lists the files that a machine has synced where its disk's faults have no effect, by their paths in its container.
+    List<Path> listSyncedOutsideVolumes(String machine) {
+        return Stream.ofNullable(disks.get(machine))
+                .flatMap(disk -> disk.syncedDurableFiles().stream())
+                .flatMap(file -> of(machine).pathOf(file).stream())
+                .toList();
+    }
+
     /// Gives up the overlays, after all programs have ended.
     FileNotes close() throws IOException {
-        List<String> synced = new ArrayList<>();
-        disks.forEach((machine, disk) -> {
-            disk.syncedDurableFiles()
-                    .forEach(file -> describe(machine, file).ifPresent(synced::add));
-        });
         List<String> spared =
                 shared.spared().stream()
                         .flatMap(file ->
@@ -140,7 +143,7 @@ final class ImageFiles {
                         .toList();
         disks.values().forEach(Disk::release);
         overlays.close();
-        return new FileNotes(synced, spared, store.unreadable(), overlays.whyCopied().orElse(""));
+        return new FileNotes(spared, store.unreadable(), overlays.whyCopied().orElse(""));
     }
 
     private Optional<String> describe(String machine, Path file) {

@@ -128,6 +128,20 @@ final class ImageMachines implements ContainerHost {
                 Machine.outside(() -> ClusterException.attempt("mount the volumes", mounting)));
     }
 
+    /// Says why the faults of a node's disk have missed some of its data; empty if they have not.
+    Optional<String> findUnaffectedFiles(NodeId node) {
+        ImageFiles open = files;
+        List<Path> synced =
+                open == null
+                        ? List.of()
+                        : Machine.outside(() -> open.listSyncedOutsideVolumes(node.name()));
+        return synced.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "fsync was called outside of any volume, where power failures and disk faults have no effect: %s. Name the directories of these files in compose.writable"
+                                .formatted(ContainerNotes.nameFirst(synced)));
+    }
+
     void closeFiles() {
         if (files != null) {
             Machine.outside(files::close).addTo(host.notes);

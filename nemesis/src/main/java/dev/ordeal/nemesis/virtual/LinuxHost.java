@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.virtual;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
@@ -258,13 +259,22 @@ final class LinuxHost extends VirtualHost {
     }
 
     @Override
+    public Map<String, String> findDoubts() {
+        Map<String, String> doubts = new TreeMap<>(stubs.findDistrust());
+        withDiskFault.forEach(node ->
+                images.findUnaffectedFiles(node).ifPresent(why -> doubts.put(node.name(), why)));
+        return doubts;
+    }
+
+    @Override
     public synchronized void close() {
         idleCommands.forEach(idle -> idle.command().kill());
         if (spec.system() instanceof FromImages) {
             stopContainers();
         }
         super.close();
-        notes.addAbout(
+        notes.addBound(
+                Bound.Kind.DIFFERENT_SETUP,
                 unknownNames,
                 "the simulation has no outside network, so these names did not resolve: %s");
         stubs.close().forEach(notes::add);

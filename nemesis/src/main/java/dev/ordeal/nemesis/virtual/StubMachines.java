@@ -19,6 +19,7 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +93,11 @@ final class StubMachines {
     /// Adds what a machine needs to trust the stubs.
     Equipment withTrust(Equipment equipment) {
         return trustStores == null ? equipment : new TrustEquipment(equipment, trustStores);
+    }
+
+    /// See [CallLog#findDistrust].
+    Map<String, String> findDistrust() {
+        return log.findDistrust();
     }
 
     /// Ends the stubs, and adds their requests to the record. Returns the notes for the verdict.

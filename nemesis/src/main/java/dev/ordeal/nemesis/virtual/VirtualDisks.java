@@ -53,6 +53,7 @@ final class VirtualDisks implements NodeDisks {
 
     @Override
     public void losePower(NodeId node) {
+        host.withDiskFault.add(node);
         host.kill(node);
         host.program(node).losePower(losesAll);
     }
@@ -65,6 +66,7 @@ final class VirtualDisks implements NodeDisks {
 
     @Override
     public void fill(NodeId node) {
+        host.withDiskFault.add(node);
         of(node).full(true);
     }
 
@@ -75,6 +77,7 @@ final class VirtualDisks implements NodeDisks {
 
     @Override
     public void failSyncs(NodeId node) {
+        host.withDiskFault.add(node);
         of(node).failing(true);
     }
 

@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
@@ -54,6 +55,9 @@ abstract class VirtualHost extends PublishedHost<Program> {
     private static final Duration MAX_WITHOUT_LOOK = Duration.ofSeconds(2);
 
     private static final String REQUESTS = "requests.jsonl";
+
+    /// The nodes that have lost power, or whose disks were full or have failed.
+    final Set<NodeId> withDiskFault = new ConcurrentSkipListSet<>();
 
     private final LinuxCluster.Addresses addresses;
     private Set<Link> cut = Set.of();

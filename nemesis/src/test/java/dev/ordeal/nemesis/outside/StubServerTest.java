@@ -192,4 +192,19 @@ final class StubServerTest {
                         "pay.example answered 400 to a request from api: its body has more than 16 MiB",
                         "no request reached these routes under outside: charges, refunds");
     }
+
+    @Test
+    void aMachineDistrustsAStubIfSeveralHandshakesFailAndNoneSucceeds() {
+        CallLog.Ends ends = new CallLog.Ends("api", 1, HOST, 443);
+        log.handshakeEnded(ends, false);
+        log.handshakeEnded(ends, false);
+        assertThat(log.findDistrust()).isEmpty();
+
+        log.handshakeEnded(ends, false);
+        assertThat(log.findDistrust().get("api"))
+                .startsWith("every TLS handshake from api to pay.example failed");
+
+        log.handshakeEnded(ends, true);
+        assertThat(log.findDistrust()).isEmpty();
+    }
 }

@@ -5,8 +5,11 @@ import dev.ordeal.applicationchecks.serial.VersionCheck;
 import dev.ordeal.checker.Bound;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.nemesis.virtual.ContainerNotes;
+import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -16,6 +19,7 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Derives the [RunFacts] of a record from its plan.
 final class RecordFacts {
@@ -89,11 +93,28 @@ final class RecordFacts {
         return sentences.stream().map(Bound.Kind.SKIPPED_CHECK::saying).toList();
     }
 
+    /// Lists how the containers of a simulation differed from those that the user has described.
+    static List<Bound> listContainerBounds(RunSpec spec, RunDirectory directory) {
+        Optional<Bound> ignored =
+                findSystem(spec)
+                        .flatMap(system ->
+                                system instanceof FromImages images
+                                        ? images.describeIgnoredSettings()
+                                        : Optional.empty())
+                        .map(Bound.Kind.DIFFERENT_SETUP::saying);
+        return Stream.concat(
+                        ignored.stream(), new ContainerNotes(directory.nodes()).bounds().stream())
+                .toList();
+    }
+
+    private static Optional<TestedSystem> findSystem(RunSpec spec) {
+        return spec.cluster() == ClusterKind.SIM
+                ? Optional.empty()
+                : Systems.named(spec.system()).map(spec.cluster()::running);
+    }
+
     private static List<String> listUnpromised(RunSpec spec) {
-        Optional<TestedSystem> system =
-                spec.cluster() == ClusterKind.SIM
-                        ? Optional.empty()
-                        : Systems.named(spec.system()).map(spec.cluster()::running);
+        Optional<TestedSystem> system = findSystem(spec);
         List<String> sentences = new ArrayList<>();
         system.flatMap(TestedSystem::reservation).ifPresent(sentences::add);
         if (spec.needs(Control.POWER)) {

@@ -9,7 +9,6 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Drive;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.system.TestedSystem;
-import dev.ordeal.nemesis.virtual.ContainerNotes;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
@@ -216,7 +215,7 @@ public final class Session {
         List<String> sentences = new ArrayList<>(RecordFacts.listReservations(scenario));
         sentences.addAll(moreNotes);
         List<Bound> bounds = new ArrayList<>(RecordFacts.listSkippedChecks(scenario));
-        bounds.addAll(new ContainerNotes(directory.nodes()).bounds());
+        bounds.addAll(RecordFacts.listContainerBounds(scenario.spec(), directory));
         RunFacts facts =
                 RecordFacts.of(
                         scenario,

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.execute;
 
 import dev.ordeal.applicationchecks.declared.EarlierResult;
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
@@ -168,6 +169,13 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
             RecordedSecrets.register(directory.nodes());
         }
         History history = record.history();
+        // The assumptions of a try need not hold, so each valid finding gets them.
+        List<Bound> bounds = RecordFacts.listContainerBounds(plan.spec(), directory);
+        judgement =
+                new Judgement(
+                        judgement.findings().stream()
+                                .map(finding -> finding.withBounds(bounds))
+                                .toList());
 
         Set<Integer> struck =
                 history.nemesis(NemesisEvent.FaultInjected.class)

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.events.Interruption;
+import dev.ordeal.checker.failure.FailureOutput;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.Incident;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -152,7 +153,7 @@ public final class Runner {
                         .thenCompose(answered -> keys.prepare())
                         .thenCompose(prepared -> clients.openIfSlow())
                         .thenCompose(opened -> probes.runBeforeLoad())
-                        .exceptionally(this::handleFailedStart));
+                        .exceptionallyCompose(this::handleFailedStart));
     }
 
     /// Records what the cluster reports by itself: broken rules, planned deliveries, failed nodes and steps, and logs that exceed their limit.
@@ -177,19 +178,22 @@ public final class Runner {
         }
     }
 
-    /// Fails the run, unless a fault has struck during the start. Then the failure may be a finding, so it is recorded instead.
-    private @Nullable Void handleFailedStart(Throwable failure) {
+    /// Fails the run, unless a fault has struck during the start, or a node has had a memory error. Then the failure may be a finding,
+    /// so it is recorded instead.
+    private CompletableFuture<Void> handleFailedStart(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null
                         ? failure.getCause()
                         : failure;
-        if (timetable.strikes().isEmpty()) {
-            throw new CompletionException(cause);
+        String why = String.valueOf(cause.getMessage());
+        Throwable recorded = cause instanceof RunException ? new ClusterException(why) : cause;
+        if (!timetable.strikes().isEmpty()) {
+            return completedFuture(stop.cutShortBecauseOf(recorded));
         }
-        return stop.cutShortBecauseOf(
-                cause instanceof RunException
-                        ? new ClusterException(String.valueOf(cause.getMessage()))
-                        : cause);
+        if (FailureOutput.quotesMemoryError(why)) {
+            return cluster.lookAtNodes().thenRun(() -> stop.cutShortBecauseOf(recorded));
+        }
+        throw new CompletionException(cause);
     }
 
     /// Sends a rising load, and chooses the rate of the run from the answers. Call it between [#start] and [#run], if the user has set no
@@ -239,6 +243,9 @@ public final class Runner {
     private void endHistory() {
         leaders.stop();
         clients.retries.recordCount();
+        cluster.findDoubts()
+                .forEach((machine, why) ->
+                        recorder.add(now -> NemesisEvent.NodeFailed.unchecked(now, machine, why)));
         recorder.enter(RunPhase.END);
         clients.close();
     }

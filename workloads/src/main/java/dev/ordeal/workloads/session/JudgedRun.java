@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.applicationchecks.declared.LateWork;
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Check;
 import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Finding;
@@ -18,8 +19,8 @@ import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.checker.judge.HistoryChecks;
-import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.checker.progress.OperationProgress;
 import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
@@ -130,9 +131,11 @@ public record JudgedRun(
         Judgement ofChecks = StoredFindings.keepAssumptions(directory, judge.judge(run, bounds));
         Judgement flagged =
                 flagMissedPlantedBug(facts, flagUnmatchedInvariants(directory, run, ofChecks));
+        List<Bound> ofOldData = OldData.findBound(run.history()).stream().toList();
         Judgement bounded =
                 UncheckedErrors.of(directory, run.history())
-                        .addTo(FolderBounds.of(directory).addTo(flagged, run));
+                        .addTo(FolderBounds.of(directory).addTo(flagged, run))
+                        .mapAssumptions(finding -> finding.withBounds(ofOldData));
         Judgement judgement = StoredFindings.keepOldVerdict(directory, bounded);
         boolean simulated = facts.cluster().equals(ClusterKind.SIM.toString());
         return run.nodes().isEmpty() || simulated
@@ -193,7 +196,7 @@ public record JudgedRun(
         List<String> remarks = new ArrayList<>();
         OldData.noteIn(history).map(Printable::line).ifPresent(remarks::add);
         LateWork.noteIn(history).ifPresent(remarks::add);
-        NodeFailures.quoteExcused(history).values().stream()
+        ExcuseQuotes.list(history, judgement).stream()
                 .map(Secrets.KNOWN::masked)
                 .forEach(remarks::add);
         if (judgement.violated().isEmpty()) {
@@ -202,9 +205,10 @@ public record JudgedRun(
         if (!(judgement.verdict() instanceof Verdict.Valid)) {
             remarks.addAll(FolderBounds.of(directory).toNotes());
         }
-        // The verdict, or a warning of an old record, may have said it already.
+        // The verdict, a bound, or a warning of an old record may have said it already.
         String sentence = judgement.verdict().sentence();
         remarks.removeIf(sentence::endsWith);
+        judgement.bounds().forEach(bound -> remarks.remove(bound.sentence()));
         judgement.findings().forEach(finding -> remarks.removeAll(finding.details().warnings()));
         return remarks;
     }

@@ -29,6 +29,7 @@ final class PairJudge {
     private final Controls controls;
     private final HarmlessNumbers numbers;
     private final List<String> accepted;
+    private final List<String> routesOfStart;
 
     /// The fields that may differ without the user's consent.
     private final List<String> excused;
@@ -60,6 +61,7 @@ final class PairJudge {
         this.limit = limit;
         this.controls = controls;
         numbers = new HarmlessNumbers(pair, references);
+        this.routesOfStart = routesOfStart;
         excused = new ArrayList<>(routesOfStart);
         accepted = pair.acceptedBy(check);
     }
@@ -84,10 +86,7 @@ final class PairJudge {
                                     .toList()));
         }
         excused.addAll(varying);
-        varying.forEach(field ->
-                notes.add(
-                        "%s: %s was not compared, because %s"
-                                .formatted(pair.name(), field, Excuse.VARYING_FIELD.words())));
+        varying.forEach(field -> noteNotCompared(field, Excuse.VARYING_FIELD));
         references.doubt().or(this::whyUnseen).ifPresent(doubts::add);
         episodes.forEach(this::judge);
         return new PairResult(
@@ -103,6 +102,12 @@ final class PairJudge {
                 List.copyOf(tolerated.values()),
                 varying,
                 failedRetries);
+    }
+
+    private void noteNotCompared(String field, Excuse excuse) {
+        notes.add(
+                "%s: %s was not compared, because %s"
+                        .formatted(pair.name(), field, excuse.words()));
     }
 
     private List<String> withExcused(List<String> fields) {
@@ -154,14 +159,12 @@ final class PairJudge {
     private Optional<Anomaly> anomaly(KeyHistory episode, List<String> acceptedFields) {
         List<String> gaps = numbers.gapsIn(references.stateOf(episode));
         gaps.forEach(field ->
-                notes.add(
-                        "%s: %s has a gap, but its numbers are distinct"
-                                .formatted(pair.name(), field)));
+                notes.add("%s: %s %s".formatted(pair.name(), field, Excuse.NUMBER_GAP.words())));
         List<String> ofRetries = RetryRecords.in(references.stateOf(episode), pair, references);
-        ofRetries.forEach(field ->
-                notes.add(
-                        "%s: %s was not compared, because it records the attempts of a job"
-                                .formatted(pair.name(), field)));
+        ofRetries.forEach(field -> noteNotCompared(field, Excuse.JOB_ATTEMPTS));
+        routesOfStart.stream()
+                .filter(episode.rounds().getLast().results()::containsKey)
+                .forEach(route -> noteNotCompared(route, Excuse.CALL_OF_START));
         List<String> fields =
                 withExcused(
                         Stream.of(acceptedFields, gaps, ofRetries).flatMap(List::stream).toList());
@@ -169,14 +172,36 @@ final class PairJudge {
                 new Mismatch(pair, references, episode, episode.rounds().getLast(), fields);
         return mismatch.anomaly()
                 .filter(wrong -> !pair.countsOnce() || isJudgedAlone(episode.first()))
-                .filter(wrong ->
-                        !controls.explainByOrderOfJob(episode, fields)
-                                && !isCompletedLater(episode, fields))
+                .filter(wrong -> !excuseByLaterWork(wrong, episode, fields))
                 .or(() -> limit == null ? Optional.empty() : limit.anomalyIn(episode, fields))
                 .or(() ->
                         !fields.contains(SerialCheck.SERVER_ERRORS) && hasErrorOfRace(episode)
                                 ? Optional.of(mismatch.serverError())
                                 : Optional.empty());
+    }
+
+    /// Decides whether a late job or a later retry explains an anomaly, and notes it if so.
+    private boolean excuseByLaterWork(Anomaly wrong, KeyHistory episode, List<String> fields) {
+        if (controls.explainByOrderOfJob(episode, fields)) {
+            notes.add(
+                    "%s: %s fits no serial order, but %s"
+                            .formatted(pair.name(), wrong.field(), Excuse.LATE_JOB.words()));
+            return true;
+        }
+        if (isCompletedLater(episode, fields)) {
+            noteLaterRetry(episode);
+            return true;
+        }
+        return false;
+    }
+
+    private void noteLaterRetry(KeyHistory episode) {
+        notes.add(
+                "%s: its retry got %s, and %s"
+                        .formatted(
+                                pair.name(),
+                                episode.second().answerText(),
+                                Excuse.LATER_RETRY.words()));
     }
 
     /// Whether the retry was only told to wait: it did not succeed, and the same request has put everything right later.
@@ -266,9 +291,7 @@ final class PairJudge {
                                 .formatted(episode.fault(), episode.second().answerText()));
                 return;
             }
-            notes.add(
-                    "%s: its retry got %s, and a later one completed the work"
-                            .formatted(pair.name(), episode.second().answerText()));
+            noteLaterRetry(episode);
         }
         if (pair.isRace()
                 && !episode.first().isDone()
@@ -294,7 +317,8 @@ final class PairJudge {
         if (pair.isRetry()) {
             noteIfRetryCompleted(episode);
         } else if (pair.isRace()) {
-            Stream.of(episode.first(), episode.second()).forEach(this::noteIfNewError);
+            Stream.of(episode.first(), episode.second())
+                    .forEach(sent -> noteIfNewError(sent, episode));
         }
     }
 
@@ -335,7 +359,7 @@ final class PairJudge {
         }
     }
 
-    private void noteIfNewError(Sent sent) {
+    private void noteIfNewError(Sent sent, KeyHistory race) {
         // A request that changes something may be refused because of its rival, but a read has no
         // such reason.
         boolean isExpected =
@@ -343,8 +367,14 @@ final class PairJudge {
                         || (sent.answer() == Answer.REFUSED && !sent.actor().request().reads());
         if (isNewAnswer(sent) && !isExpected) {
             notes.add(
-                    "%s: %s got %s, which no serial order gives; the state is right"
-                            .formatted(pair.name(), sent.actor().name(), sent.answerText()));
+                    "%s: %s got %s, which no serial order gives; the state is right%s"
+                            .formatted(
+                                    pair.name(),
+                                    sent.actor().name(),
+                                    sent.answerText(),
+                                    sent.isServerError() && !isErrorOfRace(sent, race)
+                                            ? ", and " + Excuse.ERROR_OF_HOLD.words()
+                                            : ""));
         }
     }
 

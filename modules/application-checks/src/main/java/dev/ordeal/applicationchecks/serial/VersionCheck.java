@@ -133,6 +133,7 @@ public final class VersionCheck {
                         new Verdict.Valid(summary(requests.size(), states, usedOldObjects, fields)),
                         Map.of())
                 .comparing(fields == 0 ? compared : compared.and(fields, Unit.FIELD))
+                .withExcuses(findings.excuses)
                 .withBounds(
                         findings.gaps.isEmpty()
                                 ? List.of()

@@ -23,6 +23,9 @@ final class VersionFindings {
     /// What cannot be judged without a [CleanStart], which the record does not have.
     final Set<String> openQuestions = new LinkedHashSet<>();
 
+    /// The quotes of the failures that were excused.
+    final List<String> excuses = new ArrayList<>();
+
     /// Whether data is missing that may only be late.
     boolean missesData;
 

@@ -23,6 +23,8 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Upgrades of a model of lists, each with its clean start. `create` gives a list a budget of 10, and `limit` sets it to 50. The new
 /// version adds the column `cents`, which its migration fills while the old version still runs.
@@ -31,7 +33,11 @@ final class OldObjectsTest {
 
     /// What a request finds.
     private record Visit(
-            Map<String, Object> row, boolean isNewVersion, boolean wasUpgraded, long ageSeconds) {}
+            Map<String, Object> row,
+            boolean isNewVersion,
+            boolean wasUpgraded,
+            boolean isMixed,
+            long ageSeconds) {}
 
     private ToIntFunction<Visit> statusOfLimit = visit -> 200;
     private Consumer<Map<String, Object>> migration =
@@ -161,6 +167,9 @@ final class OldObjectsTest {
                     rows.getOrDefault(key, Map.of()),
                     isNewVersion,
                     upgrades && isNewVersion,
+                    isMigrated
+                            && !isNewVersion
+                            && nanos - createdNanos.getOrDefault(key, 0L) < SECOND,
                     (nanos - createdNanos.getOrDefault(key, 0L)) / SECOND);
         }
 
@@ -395,5 +404,24 @@ final class OldObjectsTest {
 
         assertThat(sentenceOf(Verdict.Undecided.class))
                 .contains("row-level security may hide rows of the table wallets");
+    }
+
+    @Test
+    void aServerErrorOfTheNewVersionIsNoDroppedRequest() {
+        statusOfLimit = visit -> visit.isNewVersion ? 500 : 200;
+        ignored = List.of("rows/lists/added/*/cents");
+
+        assertThat(sentenceOf(Verdict.Undecided.class))
+                .contains(
+                        "limit, which fails on a fresh key of the new version (HTTP 500), although it works on the old one");
+    }
+
+    /// The old version gives this status after the migration.
+    @ParameterizedTest
+    @CsvSource({"429, undecided", "404, violated"})
+    void aRateLimitHidesNoRequestThatNeverWorks(int status, String verdict) {
+        statusOfLimit = visit -> visit.isMixed ? status : 200;
+
+        assertThat(upgrade().verdict().label()).isEqualTo(verdict);
     }
 }

@@ -9,6 +9,7 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.History;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,6 +31,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SerialCheckTest {
     private final EpisodeLog log = new EpisodeLog();
     private final List<Object> charges = new ArrayList<>();
+
+    /// The calls to the stub `token`.
+    private final List<Object> tokens = new ArrayList<>();
 
     private Request.Kind kind = Request.Kind.CHANGE;
     private boolean waits;
@@ -55,7 +59,10 @@ final class SerialCheckTest {
                 log.send(
                         SerialCheck.readOfStub(route),
                         null,
-                        () -> new Reply(200, List.copyOf(charges))));
+                        () ->
+                                new Reply(
+                                        200,
+                                        List.copyOf(route.equals("token") ? tokens : charges))));
     }
 
     private void inTurn(Purpose purpose, int requests, Reply read) {
@@ -354,7 +361,13 @@ final class SerialCheckTest {
     void anErrorAfterADeadlockIsANote() {
         log.hadAbort = true;
 
-        assertThat(result(race(500, 200, count(1))).hasPassed()).isTrue();
+        PairResult result = result(race(500, 200, count(1)));
+
+        assertThat(result.hasPassed()).isTrue();
+        assertThat(result.notes())
+                .singleElement()
+                .asString()
+                .endsWith(Excuse.ERROR_OF_HOLD.words());
     }
 
     @Test
@@ -883,5 +896,51 @@ final class SerialCheckTest {
         assertThat(judge(chargesTwice).verdict().sentence())
                 .isEqualTo(
                         "duplicate: after interrupted add, the retry was refused, and outside/charges has 2 entries. Without the fault, it has 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "3, false"})
+    void aLateJobHidesNoDuplicate(int rows, boolean passes) {
+        serial = SerialCheckTest::rows;
+        inTurn(Purpose.JOB_ORDER, 2, rows(rows));
+
+        PairResult result = result(race(200, 200, rows(rows)));
+
+        assertThat(result.hasPassed()).isEqualTo(passes);
+        assertThat(result.notes().toString().contains(Excuse.LATE_JOB.words())).isEqualTo(passes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, false"})
+    void aCallOfTheStartHidesNoSecondEffect(int effects, boolean passes) {
+        stubs = List.of("token", "mails");
+        tokens.add(Map.of("grant", "first"));
+        inTurn(Purpose.WARM_UP, 0, count(0));
+        references();
+        for (int i = 0; i < rounds; i++) {
+            inTurn(Purpose.CONTROL, 1, count(1));
+            log.begin();
+            tokens.add(Map.of("grant", "again"));
+            charges.addAll(Collections.nCopies(effects, Map.of("order", log.key)));
+            log.send("add", null, () -> Reply.of(200));
+            log.end(Purpose.FAULT, true, () -> read(count(1)));
+        }
+        references();
+
+        PairResult result = new SerialHistory(check(), log.history()).results().getFirst();
+
+        assertThat(result.hasPassed()).isEqualTo(passes);
+        assertThat(result.notes())
+                .contains(
+                        "interrupted add: outside/token was not compared, because a start alone calls it");
+    }
+
+    @Test
+    void anAbortedTransactionHidesNoWrongData() {
+        log.hadAbort = true;
+
+        assertThat(result(race(500, 200, count(7))).anomalies())
+                .map(Anomaly::field)
+                .containsExactly("item/count");
     }
 }

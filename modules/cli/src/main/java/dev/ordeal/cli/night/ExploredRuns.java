@@ -102,6 +102,11 @@ record ExploredRuns(
                     }
 
                     @Override
+                    public void excused(String quote) {
+                        turn.note(quote);
+                    }
+
+                    @Override
                     public void suspected(Scenario plan, List<BugId> bugs, String sentence) {
                         bugs.forEach(bug -> violations.suspect(turn, bug, plan, sentence, null));
                     }

@@ -405,6 +405,7 @@ final class RecordedRuns {
                 judgement.bounds().stream()
                         .filter(bound -> bound.kind() != Bound.Kind.INCIDENT)
                         .map(bound -> bound.in("seed " + seed)));
+        turn.noteExcuses(seed, summary.excuses());
         repetitions.noteSeed(turn, judged.plan, judgement);
         RunSummary.Measured measured = summary.figures();
         if (measured != null) {

@@ -1,6 +1,7 @@
 package dev.ordeal.cli.night;
 
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.checker.sufficiency.FaultCounts;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.record.RecordException;
@@ -92,6 +93,9 @@ record SimulatedRuns(Violations violations, NightTriage triage) {
         FaultCounts.of(outcome.history())
                 .kinds()
                 .forEach(counts -> turn.countEffective(counts.kind(), counts.effective()));
+        turn.noteExcuses(
+                done.plan().spec().seed(),
+                ExcuseQuotes.list(outcome.history(), outcome.judgement()));
         violations.repetitions().noteSeed(turn, done.plan(), outcome.judgement());
         if (done.result() == ExitCode.VIOLATED) {
             triage.report(

@@ -4,6 +4,7 @@ import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.search.Search;
 import dev.ordeal.search.Try;
@@ -17,6 +18,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +42,7 @@ final class Turn {
     private final Campaign campaign;
     private final Ledger ledger;
     private final Set<Bound.Kind> kindsOfBounds = EnumSet.noneOf(Bound.Kind.class);
+    private final Set<String> kindsOfExcuses = new HashSet<>();
     private final SeedOrder seeds;
     private final TestedLog tested;
     private final Share share;
@@ -127,6 +130,13 @@ final class Turn {
     /// Adds the bounds of one run, unless an earlier run had their kind.
     void addBoundsOfRun(Stream<Bound> bounds) {
         bounds.filter(bound -> kindsOfBounds.add(bound.kind())).forEach(this::addBound);
+    }
+
+    /// Notes the excuses of one run, unless an earlier run had their kind.
+    void noteExcuses(long seed, List<String> quotes) {
+        quotes.stream()
+                .filter(quote -> kindsOfExcuses.add(ExcuseQuotes.kindOf(quote)))
+                .forEach(quote -> note("seed %s, %s".formatted(seed, quote)));
     }
 
     /// Says why something got no verdict.

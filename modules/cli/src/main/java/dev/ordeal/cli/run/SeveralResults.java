@@ -5,6 +5,7 @@ import static dev.ordeal.checker.io.Json.JSON;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.cli.results.FaultTotals;
 import dev.ordeal.cli.results.OpportunityTotals;
 import dev.ordeal.cli.results.RunTable;
@@ -17,12 +18,14 @@ import dev.ordeal.workloads.session.ExitCode;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -143,6 +146,18 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
         return bounds;
     }
 
+    /// Quotes each kind of excused evidence once, with the first run that has it.
+    private static void printExcuses(List<Run> runs, PrintWriter out) {
+        Set<String> kinds = new HashSet<>();
+        for (Run run : runs) {
+            run.summary().excuses().stream()
+                    .filter(quote -> kinds.add(ExcuseQuotes.kindOf(quote)))
+                    .map(Printable::line)
+                    .forEach(quote ->
+                            out.printf("note: seed %s, %s%n", run.summary().seed(), quote));
+        }
+    }
+
     /// @param isWhole whether each kind of fault must have taken effect in these runs
     private static ExitCode print(List<SeveralResults> parts, boolean isWhole, PrintWriter out) {
         List<Run> runs = parts.stream().flatMap(part -> part.runs.stream()).toList();
@@ -152,6 +167,7 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
 
         Stream<String> notes = parts.stream().flatMap(part -> part.notes.stream());
         notes.distinct().forEach(note -> out.println("note: " + note));
+        printExcuses(runs, out);
 
         Map<ExitCode, Integer> counts = new EnumMap<>(ExitCode.class);
         runs.forEach(run -> counts.merge(code(run), 1, Integer::sum));

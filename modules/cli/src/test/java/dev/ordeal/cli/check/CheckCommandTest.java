@@ -271,7 +271,7 @@ final class CheckCommandTest {
             assertThat(out.toString().lines().skip(1))
                     .as(name)
                     .anyMatch(line ->
-                            line.startsWith("Note: the last")
+                            line.startsWith("Bound (partial-history): the last")
                                     && line.contains("cut off and was left out"));
         }
         assertThat(check("@torn.jsonl", "@torn.json", "@torn.edn", "--model", "register")).isZero();
@@ -454,7 +454,10 @@ final class CheckCommandTest {
         assertThat(check("@lock.jsonl", "--model", "lock")).isEqualTo(1);
         assertThat(check("@lock.jsonl", "--model", "lock", "--lock-expiry", "5s")).isEqualTo(1);
         assertThat(check("@lock.jsonl", "--model", "lock", "--lock-expiry", "2s")).isZero();
-        assertThat(check("@lock.jsonl", "--model", "lock", "--lock-expiry", "session")).isZero();
+        assertThat(check("@lock.jsonl", "--model", "lock", "--lock-expiry", "session"))
+                .isEqualTo(2);
+        assertThat(out.toString())
+                .contains("Nothing in the record shows that its session had ended");
         assertThat(check("@lock.jsonl", "--model", "lock", "--lock-expiry", "2")).isEqualTo(254);
         assertThat(check("@lock.jsonl", "--model", "mutex", "--lock-expiry", "2s")).isEqualTo(254);
     }

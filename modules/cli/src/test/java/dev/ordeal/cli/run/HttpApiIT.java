@@ -144,7 +144,7 @@ final class HttpApiIT {
     }
 
     @Test
-    void aSearchWarnsOnceAndCountsTheStatusesOfAllTries() throws IOException {
+    void aSearchNotesAnErrorOnceAndCountsTheStatusesOfAllTries() throws IOException {
         String printed =
                 service("raises", PAGES, "")
                         .ordeal(
@@ -152,7 +152,9 @@ final class HttpApiIT {
                                 "explore operations --seed 1 --tries 2 --system DIR/ordeal.yaml --results DIR/results");
 
         assertThat(printed)
-                .containsOnlyOnce("got HTTP 500 (upload)")
+                .containsOnlyOnce("note on try")
+                .containsOnlyOnce("Bound (unchecked-errors): try 0: ")
+                .contains("got HTTP 500 (upload)")
                 .contains("KeyError: 'thumbnail'");
         assertThat(
                         SearchPage.read(

@@ -86,18 +86,51 @@ final class SeveralRunsTest {
         assertThat(verdictOf("valid", "valid", "undecided")).isEqualTo(ExitCode.UNDECIDED);
     }
 
+    @Test
+    void anExpectationMustBeMetInOneRunOfASeries() {
+        Run missed = run("valid", Map.of("a retry", false), List.of());
+        Run met = run("valid", Map.of("a retry", true), List.of());
+
+        assertThat(verdictOf(List.of(missed, met))).isEqualTo(ExitCode.VALID);
+        assertThat(verdictOf(List.of(missed, missed))).isEqualTo(ExitCode.UNDECIDED);
+        assertThat(last()).endsWith("expected, but not seen in any run: a retry");
+    }
+
+    @Test
+    void aSeriesQuotesEachKindOfExcuseOnce() {
+        String full = "excused (its disk failed): n%s ended by itself: no space (at 0.%1$s s)";
+
+        verdictOf(
+                List.of(
+                        run("valid", Map.of(), List.of(full.formatted(1) + ", and 2 more like it")),
+                        run(
+                                "valid",
+                                Map.of(),
+                                List.of(
+                                        full.formatted(2),
+                                        "excused (allowed): n1 wrote to its log: FATAL"))));
+
+        assertThat(out.toString())
+                .containsOnlyOnce("its disk failed")
+                .contains("note: seed 1, excused (allowed)");
+    }
+
     private ExitCode verdictOf(String... verdicts) {
-        List<Run> runs = Stream.of(verdicts).map(SeveralRunsTest::run).toList();
+        return verdictOf(
+                Stream.of(verdicts).map(verdict -> run(verdict, Map.of(), List.of())).toList());
+    }
+
+    private ExitCode verdictOf(List<Run> runs) {
         return SeveralResults.print(
                 List.of(new SeveralResults(runs.size(), runs, null, List.of())),
                 new PrintWriter(out, true));
     }
 
-    private static Run run(String verdict) {
+    private static Run run(String verdict, Map<String, Boolean> expected, List<String> excuses) {
         boolean isSilent = verdict.equals("silent");
         var figures =
                 new RunSummary.Measured(
-                        9, 9, 0, 1, null, null, null, 0, Map.of(), Map.of(), Map.of(), isSilent,
+                        9, 9, 0, 1, null, null, null, 0, Map.of(), Map.of(), expected, isSilent,
                         Map.of(), Map.of());
         return new Run(
                 "run",
@@ -114,6 +147,7 @@ final class SeveralRunsTest {
                         "",
                         List.of(),
                         List.of(),
+                        excuses,
                         figures));
     }
 

@@ -177,7 +177,7 @@ class ImageSystem extends YamlSystem implements FromImages {
     }
 
     @Override
-    public Optional<String> reservation() {
+    public Optional<String> describeIgnoredSettings() {
         return composed.file.notHonoured();
     }
 }

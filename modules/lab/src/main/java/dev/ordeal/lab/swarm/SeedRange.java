@@ -1,6 +1,7 @@
 package dev.ordeal.lab.swarm;
 
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.lab.swarm.SeedResults.NotValid;
 import dev.ordeal.search.PlanSource;
 import dev.ordeal.search.Search;
@@ -12,6 +13,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.sim.Draw;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,8 +93,12 @@ public record SeedRange(
                             .flatMap(usual -> usual.outlier(coverage))
                             .map(why -> new NotValid(seed, SeedResults.RESTLESS, why));
         }
+        Map<String, String> excuses = new LinkedHashMap<>();
+        for (String quote : ExcuseQuotes.list(outcome.history(), outcome.judgement())) {
+            excuses.putIfAbsent(ExcuseQuotes.kindOf(quote), "seed %s, %s".formatted(seed, quote));
+        }
         return new SeedResults(
-                1, outcome.simulatedNanos(), 0, coverage, notValid.stream().toList());
+                1, outcome.simulatedNanos(), 0, coverage, notValid.stream().toList(), excuses);
     }
 
     /// Why the service was restless in these runs, for each kind of event; empty if it was not.

@@ -294,4 +294,33 @@ services:
 """))
                 .endsWith("exit code 0");
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    kill:store  | /var  | 0 | Bound (different-setup): the simulation does not honour these parts of the compose file: mem_limit
+                    power:store | /var  | 2 | UNDECIDED: store: fsync was called outside of any volume
+                    power:store | /data | 0 | VALID
+                    """)
+    void aPowerFailureThatMissesSyncedFilesIsUndecided(
+            String fault, String directory, int exitCode, String sentence) throws Exception {
+        assertThat(
+                        run(
+                                "--time 3s --faults " + fault,
+"""
+volumes: {store: {}}
+services:
+  store:
+    image: box
+    command: sh -c 'mkdir -p %1$s; echo 1 | dd of=%1$s/state conv=fsync; exec serve right'
+    volumes: ["store:/data"]
+    mem_limit: 64m
+  web: {image: box}
+"""
+                                        .formatted(directory)))
+                .contains(sentence)
+                .endsWith("exit code " + exitCode);
+    }
 }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -52,7 +53,8 @@ final class SparkIT {
                 results.simulatedNanos(),
                 0,
                 results.coverage(),
-                results.notValid());
+                results.notValid(),
+                Map.of());
     }
 
     private SeedResults written(String name) throws IOException {

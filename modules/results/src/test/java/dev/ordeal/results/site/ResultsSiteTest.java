@@ -58,6 +58,7 @@ final class ResultsSiteTest {
                         summary.sentence(),
                         summary.violated(),
                         List.of(),
+                        List.of(),
                         summary.figures()));
         assertThat(update().getFirst().summary().seed()).isEqualTo(Long.MIN_VALUE + 1);
         assertThat(update().getFirst().summary().seed()).isEqualTo(Long.MIN_VALUE + 1);

@@ -27,7 +27,7 @@ final class RetentionTest {
                 name,
                 new RunSummary(
                         startedAt, "", "", "", 3, List.of(), 1, null, verdict, "", List.of(),
-                        List.of(), null));
+                        List.of(), List.of(), null));
     }
 
     private static List<String> deleted(Retention retention, String... needed) {

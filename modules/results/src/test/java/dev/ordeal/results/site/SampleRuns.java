@@ -79,6 +79,7 @@ final class SampleRuns {
                                 : "every check holds: linearizable register, commit, election",
                         verdict.equals("violated") ? List.of("linearizable register") : List.of(),
                         List.of(),
+                        List.of(),
                         figures));
     }
 

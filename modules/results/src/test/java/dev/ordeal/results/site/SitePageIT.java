@@ -286,6 +286,7 @@ final class SitePageIT {
                         odd,
                         List.of(odd),
                         List.of(),
+                        List.of(),
                         null));
         assertThat(open("")).contains("&lt;img src=x").doesNotContain("<img");
     }

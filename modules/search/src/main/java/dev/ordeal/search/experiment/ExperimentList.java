@@ -52,6 +52,14 @@ public final class ExperimentList {
         earlier.unconfirmed().forEach(this::see);
     }
 
+    /// Whether an earlier search has left this anomaly open. The application may have been fixed since.
+    public boolean isInherited(Sighting open) {
+        return earlier.unconfirmed().stream()
+                .anyMatch(seen ->
+                        seen.experiment().equals(open.experiment())
+                                && seen.bug().equals(open.bug()));
+    }
+
     /// Notes that the search has experiments of these kinds, which only a survey can list.
     public void awaitSurvey(Kind... kinds) {
         unlisted.addAll(List.of(kinds));

@@ -1,6 +1,7 @@
 package dev.ordeal.search.guided;
 
 import dev.ordeal.checker.failure.Excuse;
+import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.RecordException;
@@ -47,6 +48,11 @@ public final class Exploration {
 
         /// Takes a new bug.
         void found(Confirmed finding);
+
+        /// Takes the first quote of each kind of excused evidence.
+        default void excused(String quote) {
+            note(quote);
+        }
 
         /// Whether the first new bug ends the search.
         default boolean stopsAtNewBug() {
@@ -392,12 +398,11 @@ public final class Exploration {
                 listener.note("note on try %s: %s".formatted(index, advice.getValue()));
             }
         }
-        result.excused()
-                .forEach((kind, quote) -> {
-                    if (quotedExcuses.add(kind)) {
-                        listener.note("try %s, %s".formatted(index, Secrets.KNOWN.masked(quote)));
-                    }
-                });
+        for (String quote : result.excused()) {
+            if (quotedExcuses.add(ExcuseQuotes.kindOf(quote))) {
+                listener.excused("try %s, %s".formatted(index, Secrets.KNOWN.masked(quote)));
+            }
+        }
         noteEpisodes(index, seen);
         if (plans.rulesOutNodeCount(index, result)) {
             listener.note(

@@ -3,8 +3,7 @@ package dev.ordeal.search.guided;
 import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
-import dev.ordeal.checker.failure.FailureOutput;
-import dev.ordeal.checker.nodes.NodeFailures;
+import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.checker.progress.OperationProgress;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.results.site.SearchPage;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// @param maskingChecks the violated checks, if a check of the user got no verdict beside them. A violated run does not wait for late work
 /// @param bounds without those that the search accounts for by itself
 /// @param advice by its topic: notes that the user should read during the search, and only once
-/// @param excused quotes of the failures of nodes that were excused, by their kind
+/// @param excused quotes of the evidence that was excused
 /// @param refusal the error that [would rule out its size][SizeRefusal], if it is the trial of one; null: there is none
 /// @param cut why the run did not reach its end; null if it did
 /// @param usedFiles the paths that its programs started or read
@@ -46,7 +45,7 @@ record TryResult(
         List<String> maskingChecks,
         List<Bound> bounds,
         Map<String, String> advice,
-        Map<String, String> excused,
+        List<String> excused,
         @Nullable String refusal,
         Outcome.@Nullable Cause cut,
         List<String> usedFiles,
@@ -81,7 +80,7 @@ record TryResult(
                 maskingChecks(plan, outcome),
                 listBounds(plan, outcome),
                 collectAdvice(outcome),
-                NodeFailures.quoteExcused(outcome.history()),
+                ExcuseQuotes.list(outcome.history(), outcome.judgement()),
                 SizeRefusal.findIn(done).orElse(null),
                 outcome.cut() == null ? null : outcome.cut().cause(),
                 outcome.trace().usedFiles(),
@@ -158,11 +157,10 @@ record TryResult(
                 syscalls);
     }
 
-    /// Whether the system did not start, and neither a violation nor a segmentation fault is the reason.
+    /// Whether the system did not start, and no violation is the reason. A segmentation fault at the start is one.
     boolean refusedToStart() {
         return (cut == Outcome.Cause.NOT_STARTED || cut == Outcome.Cause.UNANSWERED)
-                && bugs.isEmpty()
-                && !FailureOutput.quotesMemoryError(observation.sentence());
+                && bugs.isEmpty();
     }
 
     /// Whether it starts with drawn speeds or settings, and no fault can have kept it from starting.

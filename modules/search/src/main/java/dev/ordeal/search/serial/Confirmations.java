@@ -3,6 +3,7 @@ package dev.ordeal.search.serial;
 import dev.ordeal.applicationchecks.serial.Anomaly;
 import dev.ordeal.applicationchecks.serial.PairResult;
 import dev.ordeal.applicationchecks.serial.SerialCheck;
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.search.experiment.ExperimentList;
 import dev.ordeal.search.experiment.ListedExperiment;
 import dev.ordeal.search.experiment.ListedExperiment.State;
@@ -166,7 +167,7 @@ record Confirmations(ExperimentList list, Map<String, Interference> interference
     }
 
     /// @param compared the keys of the repetitions whose fault took effect, and whose reads were compared
-    private static Sighting notShownAgain(
+    private Sighting notShownAgain(
             Sighting open, Set<String> compared, PairResult result, SerialLesson lesson) {
         String field = open.anomaly().field();
         boolean hasDoubt = !result.doubt().isEmpty();
@@ -194,9 +195,20 @@ record Confirmations(ExperimentList list, Map<String, Interference> interference
         if (hasDoubt) {
             return open.with(Status.UNCONFIRMED, result.doubt());
         }
-        return wasRepeated
-                ? open.with(Status.DISMISSED, compared.size() + " repetitions did not show it")
-                : open.with(Status.UNCONFIRMED, "its fault did not take effect twice");
+        if (!wasRepeated) {
+            return open.with(Status.UNCONFIRMED, "its fault did not take effect twice");
+        }
+        String absent = compared.size() + " repetitions did not show it";
+        if (list.isInherited(open)) {
+            return open.with(Status.DISMISSED, "it is from an earlier search, and " + absent);
+        }
+        // A first sighting does not wait for late work. Without such work, nothing explains it.
+        return result.late().isEmpty()
+                ? open.with(
+                        Status.UNCONFIRMED,
+                        "%s. If that field does not matter, add  ignore: [%s]  under serial"
+                                .formatted(absent, field))
+                : open.with(Status.DISMISSED, absent + ", and " + Excuse.READ_TOO_EARLY.words());
     }
 
     /// The open anomalies of an earlier build or release, whose experiments this search does not have.

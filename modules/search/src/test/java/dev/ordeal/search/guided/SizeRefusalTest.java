@@ -78,18 +78,4 @@ final class SizeRefusalTest {
 
         assertThat(findRefusal()).isEmpty();
     }
-
-    @Test
-    void aCrashRulesOutNoNumberOfNodes() {
-        assertThat(failToStart("exit code 2, --peers needs three members").refusedToStart())
-                .isTrue();
-        assertThat(failToStart("exit code 139 (SIGSEGV), it wrote nothing").refusedToStart())
-                .isFalse();
-    }
-
-    private static TryResult failToStart(String lastWords) {
-        Outcome.Cut cut =
-                new Outcome.Cut(Outcome.Cause.NOT_STARTED, "n1 ended while starting: " + lastWords);
-        return TryResult.of(PLAN, new Try(PLAN, Outcome.empty(cut)));
-    }
 }

@@ -86,7 +86,7 @@ final class SurveysTest {
                 List.of(),
                 List.of(),
                 Map.of(),
-                Map.of(),
+                List.of(),
                 refusal,
                 cause,
                 List.of(),

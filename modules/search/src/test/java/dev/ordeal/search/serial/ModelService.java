@@ -36,6 +36,8 @@ public final class ModelService {
         DUPLICATES,
         /// Looks like a lost update, but not in a confirmation.
         FLICKERS,
+        /// The same, but another field of the repetitions changes late.
+        IS_LATE,
         /// The same, and the controls of a confirmation show it too.
         VARIES_IN_CONTROL,
         /// Loses an update, but the fault never comes in a confirmation.
@@ -181,13 +183,14 @@ public final class ModelService {
                                 Behaviour.LOSES_UPDATE,
                                 Behaviour.RATE_LIMITED,
                                 Behaviour.FLICKERS,
+                                Behaviour.IS_LATE,
                                 Behaviour.VARIES_IN_CONTROL,
                                 Behaviour.ELUSIVE);
         return new PairResult(
                 pair,
                 keys,
                 confirms
-                        ? with(tests, Behaviour.CORRECT, Behaviour.FLICKERS)
+                        ? with(tests, Behaviour.CORRECT, Behaviour.FLICKERS, Behaviour.IS_LATE)
                         : with(tests, Behaviour.CORRECT),
                 confirms
                         ? with(tests, Behaviour.MISSED, Behaviour.ELUSIVE)
@@ -204,7 +207,7 @@ public final class ModelService {
                         .toList(),
                 "",
                 List.of(),
-                List.of(),
+                with(tests, Behaviour.IS_LATE).isEmpty() ? List.of() : List.of("item/total"),
                 List.of(),
                 List.of(),
                 List.of(),

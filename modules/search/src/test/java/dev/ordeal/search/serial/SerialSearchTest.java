@@ -129,7 +129,7 @@ final class SerialSearchTest {
 
     @ParameterizedTest
     @CsvSource({
-        "FLICKERS, 3 repetitions did not show it",
+        "IS_LATE, 3 repetitions did not show it",
         "VARIES_IN_CONTROL, if the requests do not overlap"
     })
     void anExplainedAnomalyEndsAsANote(Behaviour behaviour, String reason) throws IOException {
@@ -139,6 +139,14 @@ final class SerialSearchTest {
 
         assertThat(summary.notes()).singleElement().asString().contains("item/n is 1", reason);
         assertThat(summary.whyUndecided()).isEmpty();
+    }
+
+    @Test
+    void anAnomalyThatNothingExplainsIsUndecidedAlthoughItDoesNotShowAgain() throws IOException {
+        at(LIKES, 0, Behaviour.FLICKERS);
+
+        assertThat(search().whyUndecided().toString())
+                .contains("3 repetitions did not show it", "ignore: [item/n]");
     }
 
     @Test

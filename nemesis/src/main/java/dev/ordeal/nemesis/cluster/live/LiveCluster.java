@@ -503,6 +503,11 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
+    public Map<String, String> findDoubts() {
+        return host.findDoubts();
+    }
+
+    @Override
     public void onIncident(Consumer<Incident> listener) {
         Consumer<Incident> onScheduler =
                 incident -> scheduler.after(0, () -> listener.accept(incident));

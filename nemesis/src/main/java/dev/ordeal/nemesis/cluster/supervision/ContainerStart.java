@@ -339,8 +339,9 @@ public final class ContainerStart {
             lines.forEach(line ->
                     text.append(ClusterException.DETAIL + "    ").append(Printable.line(line)));
         }
-        spec.system()
-                .reservation()
+        (spec.system() instanceof FromImages images
+                        ? images.describeIgnoredSettings()
+                        : spec.system().reservation())
                 .ifPresent(sentence -> text.append(ClusterException.DETAIL).append(sentence));
         return text.toString();
     }

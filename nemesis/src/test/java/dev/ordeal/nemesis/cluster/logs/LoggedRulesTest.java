@@ -2,7 +2,9 @@ package dev.ordeal.nemesis.cluster.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.nemesis.system.LogInvariant.Rule;
 import java.io.IOException;
@@ -179,17 +181,45 @@ final class LoggedRulesTest {
                     """)
     void termsAndVotesBindOnceTheNodeHadTimeToSaveThem(String steps, String verdict)
             throws IOException {
+        assertThat(LoggedRun.judge("election", elect(steps))).startsWith(verdict);
+    }
+
+    @Test
+    void aLaterErasureHidesNoForgottenVote() throws IOException {
+        RunRecord record =
+                elect("votes for n2 in 3, wait, restart, starts in 3 with none, minute, file");
+
+        assertThat(LoggedRun.judge("election", record))
+                .startsWith("violated: a node forgot its vote");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "votes for n2 in 3, wait, file, restart, starts in 0 with none | a fault had erased its data",
+                "votes for n2 in 3, restart, starts in 3 with none | it had no time to save that"
+            })
+    void anExcusedLossIsQuoted(String steps, String excuse) throws IOException {
+        assertThat(new Judge().check("election", elect(steps), Bounds.defaults()).excuses())
+                .singleElement()
+                .asString()
+                .startsWith("excused (" + excuse + "): n1 forgot what it had logged in term 3");
+    }
+
+    /// @param steps lines of n1, faults at it, and pauses, with commas between them
+    private RunRecord elect(String steps) throws IOException {
         LoggedRun run = new LoggedRun(folder, Rule.APPLIED);
         for (String step : steps.split(", ", -1)) {
             switch (step) {
                 case "wait" -> run.pass(2_000);
+                case "minute" -> run.pass(61_000);
                 case "restart" -> run.restart("n1");
                 case "pause", "disk", "file" -> run.fault("n1", step);
                 default -> run.log("n1", step);
             }
         }
-
-        assertThat(LoggedRun.judge("election", run.end())).startsWith(verdict);
+        return run.end();
     }
 
     /// @param ofFollower a pattern for the indexes that n3 logs; the first five are before healing

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.run.keys;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.client.Operation;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -47,6 +49,9 @@ import org.jspecify.annotations.Nullable;
 public final class OldData {
     /// The `f` of the event that says what the run has done about old data.
     private static final String EVENT = "old-data";
+
+    /// The field of that event which says that the keys may still have old data.
+    private static final String IS_UNKNOWN = "unknown";
 
     /// How long a change may take to show in the trial of a fresh key, if the system does not claim that reads may lag.
     private static final long SHORT_LAG_NANOS = 2_000_000_000L;
@@ -98,6 +103,15 @@ public final class OldData {
                 .findFirst();
     }
 
+    /// Finds the bound of a recorded run that could not rule out old data, which may stand in for data that the run has lost.
+    public static Optional<Bound> findBound(History history) {
+        return history.nemesis(NemesisEvent.Foreign.class)
+                .filter(event -> event.f().equals(EVENT) && event.value().containsKey(IS_UNKNOWN))
+                .map(event ->
+                        Bound.Kind.OLD_DATA.saying(String.valueOf(event.value().get("sentence"))))
+                .findFirst();
+    }
+
     /// Returns what this run has done about old data; empty if it has found none so far.
     Optional<String> note() {
         return Optional.ofNullable(note);
@@ -124,7 +138,7 @@ public final class OldData {
         }
         if (KeyLifetime.of(workload).isEmpty()) {
             if (wasRunning && (workload.own().isEmpty() || !spec.userChecks().isEmpty())) {
-                tell(
+                tellUnknown(
                         "these nodes were already running, and Ordeal cannot tell whether they have data of the workload %s from earlier runs: if a check reports data that this run did not write, delete the old data and run again"
                                 .formatted(workload.name()));
             }
@@ -155,7 +169,7 @@ public final class OldData {
         found.unconfirmed().forEach(calls::recordLate);
         calls.takePendingChanges().forEach(calls::recordLate);
         if (!found.unanswered().isEmpty()) {
-            tell(
+            tellUnknown(
                     "%s could not be read before the run, so Ordeal assumes that it was empty"
                             .formatted(found.unanswered().getFirst()));
         }
@@ -345,7 +359,16 @@ public final class OldData {
     }
 
     private void tell(String sentence) {
+        record(sentence, Map.of("sentence", sentence));
+    }
+
+    /// The same if the run goes on although its keys may have old data.
+    private void tellUnknown(String sentence) {
+        record(sentence, new TreeMap<>(Map.of("sentence", sentence, IS_UNKNOWN, true)));
+    }
+
+    private void record(String sentence, Map<String, @Nullable Object> fields) {
         note = sentence;
-        recorder.add(now -> new NemesisEvent.Foreign(now, EVENT, Map.of("sentence", sentence)));
+        recorder.add(now -> new NemesisEvent.Foreign(now, EVENT, fields));
     }
 }

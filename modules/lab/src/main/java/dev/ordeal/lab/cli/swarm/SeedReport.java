@@ -1,6 +1,7 @@
 package dev.ordeal.lab.cli.swarm;
 
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.history.Printable;
 import dev.ordeal.lab.swarm.SeedRange;
 import dev.ordeal.lab.swarm.SeedResults;
 import dev.ordeal.lab.swarm.SeedResults.NotValid;
@@ -63,6 +64,7 @@ final class SeedReport {
 
     /// Returns the code of the worst verdict, or [ExitCode#UNDECIDED] if the service was restless.
     ExitCode printVerdict() {
+        total.excuses().values().forEach(quote -> out.println("note: " + Printable.line(quote)));
         long violated = total.violated();
         long undecided = total.undecided();
         if (violated > 0 || undecided > 0) {

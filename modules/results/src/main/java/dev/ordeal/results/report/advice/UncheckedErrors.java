@@ -16,7 +16,9 @@ import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.report.CommonError;
 import dev.ordeal.results.report.Descriptions;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +37,9 @@ public final class UncheckedErrors {
 
     /// The logs are searched around so many operations with the same status.
     private static final int MAX_SEARCHED = 3;
+
+    /// So many denied requests at the end of a run show that their clients are locked out. Fewer may be those of single clients.
+    private static final int MIN_DENIED = 5;
 
     private final History history;
     private final RecordedLogs logs;
@@ -76,14 +81,47 @@ public final class UncheckedErrors {
     }
 
     /// Adds the errors to the finding on whether the run has tested enough. They are bounds of a valid run. In another run they may
-    /// explain the verdict, so they are kept as a figure.
-    public Judgement addTo(Judgement judgement) {
+    /// explain the verdict, so they are kept as a figure. An operation that has lost its session for good makes a valid run undecided.
+    public Judgement addTo(Judgement ofChecks) {
+        Judgement judgement =
+                findLockOut()
+                        .filter(doubt -> ofChecks.verdict() instanceof Verdict.Valid)
+                        .map(doubt -> ofChecks.mapAssumptions(finding -> finding.withDoubt(doubt)))
+                        .orElse(ofChecks);
         List<Bound> bounds = List.copyOf(byStatus().values());
         if (bounds.isEmpty() || judgement.verdict() instanceof Verdict.Valid) {
             return judgement.mapAssumptions(finding -> finding.withBounds(bounds));
         }
         List<String> sentences = bounds.stream().map(Bound::sentence).toList();
         return judgement.mapAssumptions(finding -> finding.withFigure(FIGURE, sentences));
+    }
+
+    /// Finds an operation that got nothing but HTTP 401, 403 and other errors after its last regular answer, and so has tested nothing from then on.
+    private Optional<String> findLockOut() {
+        Map<String, List<HttpOutcome>> deniedSinceSuccess = new TreeMap<>();
+        for (HttpOutcome outcome : all) {
+            String name = history.f(outcome.operation());
+            if (!outcome.isError()) {
+                deniedSinceSuccess.remove(name);
+            } else if (isAboutSession(outcome)) {
+                deniedSinceSuccess.computeIfAbsent(name, first -> new ArrayList<>()).add(outcome);
+            }
+        }
+        return deniedSinceSuccess.values().stream()
+                .filter(denied -> denied.size() >= MIN_DENIED)
+                .findFirst()
+                .map(denied -> describeLockOut(denied.getFirst(), denied.size()));
+    }
+
+    private String describeLockOut(HttpOutcome first, int count) {
+        return String.format(
+                Locale.ROOT,
+                "%s was not tested from %.1f s on, because it got only errors, %s times %s. If its clients should log in again then, add  expired: [%s]  under http; if that is a regular answer, list it under refused",
+                history.f(first.operation()),
+                history.invokedNanos(first.operation()) / 1e9,
+                count,
+                first.statusText(),
+                first.status());
     }
 
     /// The sentences that [#addTo] has added to a judgement that is not valid.

@@ -14,6 +14,7 @@ import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.checker.reach.TestedMistake;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordDigests;
@@ -47,6 +48,7 @@ import org.jspecify.annotations.Nullable;
 /// @param sentence the result, or the reason why there is no verdict
 /// @param violated the names of the checks that found a violation
 /// @param bounds the first of each kind, if the run is valid
+/// @param excuses the quotes of the evidence that was excused
 /// @param figures null if they were not measured
 public record RunSummary(
         String startedAt,
@@ -62,6 +64,8 @@ public record RunSummary(
         List<String> violated,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
                 List<Bound> bounds,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                List<String> excuses,
         @Nullable Measured figures) {
     /// The run failed, because its environment is broken.
     public static final String FAILED = "failed";
@@ -75,6 +79,7 @@ public record RunSummary(
         faults = List.copyOf(faults);
         violated = List.copyOf(violated);
         bounds = List.copyOf(bounds);
+        excuses = List.copyOf(excuses);
     }
 
     /// What was measured in a run.
@@ -130,6 +135,7 @@ public record RunSummary(
                 Findings.headline(judgement),
                 judgement.violated().stream().map(Finding::check).toList(),
                 Bound.keepFirstOfEachKind(judgement.bounds().stream()),
+                ExcuseQuotes.list(run.history(), judgement),
                 measured(run, expected));
     }
 
@@ -145,6 +151,7 @@ public record RunSummary(
                 bug,
                 FAILED,
                 Descriptions.cut(Printable.line(why), MAX_SENTENCE),
+                List.of(),
                 List.of(),
                 List.of(),
                 null);
@@ -184,6 +191,7 @@ public record RunSummary(
                     message(e),
                     List.of(),
                     List.of(),
+                    List.of(),
                     null);
         }
         try {
@@ -209,7 +217,7 @@ public record RunSummary(
     }
 
     private static RunSummary without(RunFacts facts, String verdict, String sentence) {
-        return of(facts, verdict, sentence, List.of(), List.of(), null);
+        return of(facts, verdict, sentence, List.of(), List.of(), List.of(), null);
     }
 
     private static String message(Exception e) {
@@ -222,6 +230,7 @@ public record RunSummary(
             String sentence,
             List<String> violated,
             List<Bound> bounds,
+            List<String> excuses,
             @Nullable Measured figures) {
         return new RunSummary(
                 facts.startedAt(),
@@ -236,6 +245,7 @@ public record RunSummary(
                 Descriptions.cut(Printable.line(sentence), MAX_SENTENCE),
                 violated,
                 bounds,
+                excuses,
                 figures);
     }
 

@@ -5,6 +5,7 @@ import static dev.ordeal.results.report.Descriptions.count;
 import static dev.ordeal.results.report.Descriptions.cut;
 import static dev.ordeal.results.report.Descriptions.span;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
@@ -16,6 +17,7 @@ import dev.ordeal.checker.history.NemesisEvent.FaultSkipped;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.sufficiency.FaultCounts;
 import dev.ordeal.results.record.RunFacts;
@@ -153,7 +155,9 @@ public final class TextReport {
                 isOfEngine && !it.reason().isEmpty() ? " (decided by " + it.reason() + ")" : "";
         report.line(it.verdict().toUpperCase(Locale.ROOT) + ": " + it.sentence() + reason);
         Findings.listLimits(judgement).forEach(report::line);
-        history.notes().forEach(report::note);
+        List<String> bounds = judgement.bounds().stream().map(Bound::sentence).toList();
+        history.notes().stream().filter(note -> !bounds.contains(note)).forEach(report::note);
+        ExcuseQuotes.list(history, judgement).forEach(report::note);
         report.evidence(judgement);
         if (isOfRun) {
             report.part(MistakeTable.HEADING, MistakeTable.of(judgement).lines());

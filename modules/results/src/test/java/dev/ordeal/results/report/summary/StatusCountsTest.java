@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.applicationchecks.declared.DeclaredCheck;
 import dev.ordeal.applicationchecks.declared.NoErrors;
 import dev.ordeal.checker.Bound;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
@@ -13,6 +16,7 @@ import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.sufficiency.Assumptions;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
@@ -26,6 +30,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The statuses, the unchecked errors and the check `no_errors` of a run whose one fault lasts from second 10 to 12.
 final class StatusCountsTest {
@@ -195,5 +201,32 @@ final class StatusCountsTest {
         assertThat(once.plus(stored).table())
                 .containsExactly(
                         List.of("operation", "without any fault"), List.of("buy", "2 × 200"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"401, 200, valid", "401, 401, undecided", "403, 500, undecided", "500, 500, valid"})
+    void anOperationThatLosesItsSessionForGoodIsUndecided(
+            int status, int lastStatus, String verdict) {
+        enterLoad();
+        buy(2, 200);
+        fault();
+        IntStream.range(20, 25).forEach(second -> buy(second, status));
+        buy(25, lastStatus);
+        Judgement valid =
+                new Judgement(
+                        List.of(
+                                new Finding(
+                                        Assumptions.NAME,
+                                        new Verdict.Valid("it holds"),
+                                        Map.of())));
+
+        Judgement judged =
+                new UncheckedErrors(
+                                log.history(),
+                                new RecordedLogs(new RunDirectory(directory), 0),
+                                true)
+                        .addTo(valid);
+
+        assertThat(judged.verdict().label()).isEqualTo(verdict);
     }
 }
