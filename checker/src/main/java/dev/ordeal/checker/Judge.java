@@ -76,8 +76,7 @@ public final class Judge {
         List<Finding> explained =
                 explain ? explainUnknownOutcomes(findings, run, checks.committed(run)) : findings;
         return doubtUnconfirmedViolation(
-                new Judgement(CutOffNodes.named(moveWorstToFront(explained), run.history())),
-                run.history());
+                new Judgement(CutOffNodes.named(moveWorstToFront(explained), run)), run.history());
     }
 
     /// A run that ended its load for a violation, which no check confirms, has not tested what the user asked for.
@@ -138,7 +137,7 @@ public final class Judge {
     /// @throws IllegalArgumentException if the history has operations that the check does not know
     public Finding check(String check, RunRecord run, Bounds bounds) {
         Finding finding = check(check, new Checks(engine), run, bounds);
-        return CutOffNodes.named(List.of(finding), run.history()).getFirst();
+        return CutOffNodes.named(List.of(finding), run).getFirst();
     }
 
     public boolean knows(String check) {

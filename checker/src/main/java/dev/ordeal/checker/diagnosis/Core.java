@@ -32,7 +32,7 @@ final class Core {
         this.lossOrLag = lossOrLag;
         this.history = history;
         this.operations = Arrays.stream(core).sorted().mapToObj(history::operation).toList();
-        Set<String> nodes = operations.stream().map(o -> String.valueOf(o.node())).collect(toSet());
+        Set<String> nodes = operations.stream().map(this::findAnsweringNode).collect(toSet());
         manyNodes = nodes.size() == operations.size() && !nodes.contains("null");
     }
 
@@ -77,7 +77,11 @@ final class Core {
 
     /// The nodes, if that distinguishes the operations, otherwise the processes.
     String who(Operation operation) {
-        return manyNodes ? String.valueOf(operation.node()) : "process " + operation.process();
+        return manyNodes ? findAnsweringNode(operation) : "process " + operation.process();
+    }
+
+    private String findAnsweringNode(Operation operation) {
+        return String.valueOf(history.answeringNode(operation.index()));
     }
 
     /// `n3 answered 7`, or `process 4 read 7`.

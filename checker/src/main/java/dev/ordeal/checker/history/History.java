@@ -345,7 +345,21 @@ public final class History {
 
     /// As [#lastNanos], but an unknown operation with [#responses] ends when its client gave up.
     public long endedNanos(int i) {
-        return responses(i).equals(Responses.NONE) ? lastNanos(i) : columns.ended[i];
+        boolean hasEnd =
+                !responses(i).equals(Responses.NONE) && completedNanos(i) != Operation.NEVER;
+        return hasEnd ? completedNanos(i) : lastNanos(i);
+    }
+
+    /// The time of an operation's completion, also if its outcome is unknown and it may take effect later. It is [Operation#NEVER]
+    /// only if the history has no completion for it.
+    public long completedNanos(int i) {
+        boolean wasGivenUp = i < columns.givenUp.length && columns.givenUp[i] != 0;
+        return wasGivenUp ? columns.givenUp[i] - 1 : returnedNanos(i);
+    }
+
+    /// The line of the file that has the invocation of an operation, from 1; 0 if it is unknown.
+    public int invocationLine(int i) {
+        return i < columns.invocationLine.length ? columns.invocationLine[i] : 0;
     }
 
     public ErrorKind errorKind(int i) {
@@ -355,6 +369,14 @@ public final class History {
 
     public @Nullable String node(int i) {
         return name(columns.node[i] - 1);
+    }
+
+    /// The node whose answer gave an operation its outcome. It is the [#node] that was asked first, unless the history says that the
+    /// operation was [answered elsewhere][AnsweredElsewhere].
+    public @Nullable String answeringNode(int i) {
+        return columns.answeringNodes.isEmpty()
+                ? node(i)
+                : columns.answeringNodes.getOrDefault(command(i), node(i));
     }
 
     public @Nullable String command(int i) {

@@ -80,8 +80,14 @@ public final class HistoryBuilder {
 
         @Nullable Responses[] responses = new Responses[0];
 
-        /// For operations with responses, the time of their completion, also of an unknown one.
-        long[] ended = new long[0];
+        /// For an operation with an unknown outcome, the time of its completion plus one, so that 0 means that it has none.
+        long[] givenUp = new long[0];
+
+        /// The line of each invocation in its file; 0 if it is unknown.
+        int[] invocationLine = new int[0];
+
+        /// By their commands, the nodes that answered changes in place of the node that was asked first.
+        final Map<String, String> answeringNodes = new HashMap<>();
 
         /// The operations that their file marks as final reads.
         final BitSet markedFinal = new BitSet();
@@ -264,7 +270,7 @@ public final class HistoryBuilder {
 
     public void nemesis(NemesisEvent event) {
         advance(event.timeNanos());
-        columns.nemesis.add(event);
+        passed(event);
     }
 
     private int number(Result it) {
@@ -326,8 +332,20 @@ public final class HistoryBuilder {
         if (outcome != UNKNOWN) {
             columns.returned[operation] = timeNanos;
             returning.add(operation);
+        } else {
+            giveUp(operation, timeNanos);
         }
         return operation;
+    }
+
+    /// Sets the time at which the client stopped waiting for an operation whose outcome is unknown.
+    ///
+    /// @param timeNanos [Operation#NEVER] if it never did
+    void giveUp(int operation, long timeNanos) {
+        if (operation >= columns.givenUp.length) {
+            columns.givenUp = Arrays.copyOf(columns.givenUp, columns.outcome.length);
+        }
+        columns.givenUp[operation] = timeNanos == Operation.NEVER ? 0 : timeNanos + 1;
     }
 
     /// Whether an operation is a compare-and-set for which the answer `false` is no value: it found another one.
@@ -366,6 +384,13 @@ public final class HistoryBuilder {
         columns.line[operation] = (int) line;
     }
 
+    void invocationLine(int operation, long line) {
+        if (operation >= columns.invocationLine.length) {
+            columns.invocationLine = Arrays.copyOf(columns.invocationLine, columns.outcome.length);
+        }
+        columns.invocationLine[operation] = (int) line;
+    }
+
     /// Sets the version of an operation ([History#version]).
     public void version(int operation, long version) {
         if (operation >= columns.version.length) {
@@ -374,15 +399,13 @@ public final class HistoryBuilder {
         columns.version[operation] = version + 1;
     }
 
-    void responses(int operation, Responses responses, long endedNanos) {
+    void responses(int operation, Responses responses) {
         if (responses.equals(Responses.NONE)) {
             return;
         }
         if (operation >= columns.responses.length) {
             columns.responses = Arrays.copyOf(columns.responses, columns.outcome.length);
-            columns.ended = Arrays.copyOf(columns.ended, columns.outcome.length);
         }
-        columns.ended[operation] = endedNanos;
         columns.responses[operation] = sharedResponses.computeIfAbsent(responses, first -> first);
     }
 
@@ -427,6 +450,8 @@ public final class HistoryBuilder {
     /// Adds an event of a history that is copied, whose time may have passed.
     void passed(NemesisEvent event) {
         columns.nemesis.add(event);
+        AnsweredElsewhere.of(event)
+                .ifPresent(answer -> columns.answeringNodes.put(answer.command(), answer.node()));
     }
 
     /// Says that what returned now did so before whatever is invoked next, even at the same time.
@@ -477,6 +502,9 @@ public final class HistoryBuilder {
         for (int i = 0; i < columns.size; i++) {
             columns.invokeRank[i] += Arrays.binarySearch(gone, columns.invokeRank[i]) + 1;
             if (columns.outcome[i] == UNKNOWN) {
+                if (columns.returned[i] != Operation.NEVER) {
+                    giveUp(i, columns.returned[i]);
+                }
                 columns.returned[i] = Operation.NEVER;
                 columns.returnRank[i] = History.NEVER;
             } else {

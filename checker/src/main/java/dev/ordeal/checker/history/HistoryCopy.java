@@ -36,9 +36,13 @@ class HistoryCopy {
             copy.version(operation, history.version(i));
         }
         copy.columns.markedFinal.set(operation, history.isMarkedFinal(i));
-        copy.responses(operation, history.responses(i), history.endedNanos(i));
+        copy.responses(operation, history.responses(i));
+        if (history.invocationLine(i) > 0) {
+            copy.invocationLine(operation, history.invocationLine(i));
+        }
         if (history.outcome(i) == Outcome.UNKNOWN) {
             copy.unknown(now, process, history.error(i));
+            copy.giveUp(operation, history.completedNanos(i));
         }
     }
 

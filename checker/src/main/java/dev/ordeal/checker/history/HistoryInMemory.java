@@ -27,8 +27,7 @@ public final class HistoryInMemory implements HistoryLog {
 
     @Override
     public void responded(long timeNanos, long process, Responses responses) {
-        builder.responses(
-                builder.openOperation(builder.columns.processes.of(process)), responses, timeNanos);
+        builder.responses(builder.openOperation(builder.columns.processes.of(process)), responses);
     }
 
     @Override

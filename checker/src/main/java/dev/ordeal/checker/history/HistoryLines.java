@@ -202,7 +202,10 @@ final class HistoryLines {
         if (isFinal) {
             columns.markedFinal.set(operation);
         }
-        builder.responses(operation, responses, time);
+        if (invokes) {
+            builder.invocationLine(operation, line.number);
+        }
+        builder.responses(operation, responses);
         if (others != null && !invokes) {
             columns.others.put(operation, shared.computeIfAbsent(others, first -> first));
         }

@@ -2,7 +2,9 @@ package dev.ordeal.checker.judge;
 
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.diagnosis.Diagnosis;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -24,28 +26,28 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Nodes that a partition had cut off from the majority, and that still answered clients. That is no violation by itself: a system may promise
 /// only old values there. It is the headline of a violation whose evidence has such an answer, because it says where to look.
 public final class CutOffNodes {
     /// @param untilNanos [Long#MAX_VALUE] if it lasted to the end
-    private record Isolation(String node, long sinceNanos, long untilNanos) {
-        boolean contains(Operation operation) {
-            return operation.outcome() == Outcome.OK
-                    && node.equals(operation.node())
-                    && operation.invokedNanos() >= sinceNanos
-                    && operation.returnedNanos() <= untilNanos;
-        }
-    }
+    private record Isolation(String node, long sinceNanos, long untilNanos) {}
 
+    private final RunRecord run;
     private final History history;
     private final Set<String> nodes = new TreeSet<>();
     private final List<Isolation> isolations = new ArrayList<>();
 
-    private CutOffNodes(History history) {
-        this.history = history;
+    /// Built on first use, because it takes a pass over all records of the nodes.
+    private @Nullable Map<String, List<Applied>> appliedByCommand;
+
+    private CutOffNodes(RunRecord run) {
+        this.run = run;
+        this.history = run.history();
         IntStream.range(0, history.size())
                 .mapToObj(history::node)
                 .filter(Objects::nonNull)
@@ -60,16 +62,16 @@ public final class CutOffNodes {
     }
 
     /// Puts such a node before the sentence of each violation that it is a part of.
-    public static List<Finding> named(List<Finding> findings, History history) {
+    public static List<Finding> named(List<Finding> findings, RunRecord run) {
         boolean cut =
-                history.nemesis().stream()
+                run.history().nemesis().stream()
                         .anyMatch(event ->
                                 event instanceof NemesisEvent.FaultInjected injected
                                         && !injected.cut().isEmpty());
         if (!cut || findings.stream().noneMatch(Finding::isViolated)) {
             return findings;
         }
-        CutOffNodes cutOff = new CutOffNodes(history);
+        CutOffNodes cutOff = new CutOffNodes(run);
         return findings.stream().map(cutOff::named).toList();
     }
 
@@ -85,12 +87,63 @@ public final class CutOffNodes {
         }
         Optional<Isolation> isolation =
                 suspects(piece)
-                        .flatMap(it -> isolations.stream().filter(one -> one.contains(it)))
+                        .flatMap(it -> isolations.stream().filter(one -> wasAnsweredIn(one, it)))
                         .findFirst();
         return isolation
                 .map(it ->
                         finding.with(new Verdict.Violated(words(it) + "; " + sentence, evidence)))
                 .orElse(finding);
+    }
+
+    /// Whether the isolated node itself answered an operation that began and ended during its isolation.
+    private boolean wasAnsweredIn(Isolation isolation, Operation operation) {
+        return operation.outcome() == Outcome.OK
+                && isolation.node.equals(history.answeringNode(operation.index()))
+                && operation.invokedNanos() >= isolation.sinceNanos
+                && operation.returnedNanos() <= isolation.untilNanos
+                && !wasAppliedOnlyElsewhere(operation, isolation.node);
+    }
+
+    /// Whether other nodes had applied a change when it was acknowledged, and this node had not. Then one of them has answered a
+    /// repetition of it, which not every history [says][dev.ordeal.checker.history.AnsweredElsewhere].
+    private boolean wasAppliedOnlyElsewhere(Operation change, String node) {
+        String command = change.command();
+        if (command == null) {
+            return false;
+        }
+        long acknowledgedNanos = run.expectations().originNanos() + change.returnedNanos();
+        List<String> appliers =
+                appliedByCommand().getOrDefault(command, List.of()).stream()
+                        .filter(applied -> applied.nanos() <= acknowledgedNanos)
+                        .map(Applied::node)
+                        .toList();
+        return !appliers.isEmpty() && !appliers.contains(node);
+    }
+
+    /// Returns the nodes' records of the changes that began while the node that was asked for them was isolated.
+    private Map<String, List<Applied>> appliedByCommand() {
+        if (appliedByCommand == null) {
+            Set<String> commands =
+                    IntStream.range(0, history.size())
+                            .filter(i -> isolations.stream().anyMatch(one -> beganIn(one, i)))
+                            .mapToObj(history::command)
+                            .filter(Objects::nonNull)
+                            .collect(Collectors.toCollection(HashSet::new));
+            appliedByCommand =
+                    run.nodes().stream()
+                            .flatMap(node -> node.applied().stream())
+                            .filter(applied -> commands.contains(applied.command()))
+                            .collect(
+                                    Collectors.groupingBy(
+                                            applied -> String.valueOf(applied.command())));
+        }
+        return appliedByCommand;
+    }
+
+    private boolean beganIn(Isolation isolation, int operation) {
+        return history.invokedNanos(operation) >= isolation.sinceNanos
+                && history.invokedNanos(operation) <= isolation.untilNanos
+                && isolation.node.equals(history.node(operation));
     }
 
     /// The operations that may be wrong, the latest first. The last one is what no order explains. An earlier change
@@ -167,9 +220,9 @@ public final class CutOffNodes {
         int reads = 0;
         int writes = 0;
         for (int i = 0; i < history.size(); i++) {
-            if (isolation.node.equals(history.node(i))) {
+            if (isolation.node.equals(history.answeringNode(i))) {
                 Operation operation = history.operation(i);
-                if (isolation.contains(operation)) {
+                if (wasAnsweredIn(isolation, operation)) {
                     boolean read = Operation.reads(operation.f(), operation.argument());
                     reads += read ? 1 : 0;
                     writes += read ? 0 : 1;

@@ -8,6 +8,8 @@ import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.commit.Applied;
+import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.Histories;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,6 +82,50 @@ final class CutOffNodesTest {
                 """;
         assertThat(judge(CUT + alsoN1 + read(2, "n3", 2)).sentence())
                 .startsWith("cut-off node: n3 ");
+    }
+
+    /// A write that is sent to n3 during the cut, and is acknowledged a second later.
+    private static String writeAtN3(String eventBeforeAnswer) {
+        return """
+        {"time":1300000000,"process":2,"type":"invoke","f":"write","key":"y","value":1,"node":"n3","command":"c2-1"}
+        %s{"time":2000000000,"process":2,"type":"ok","f":"write","key":"y"}
+        """
+                .formatted(eventBeforeAnswer);
+    }
+
+    @Test
+    void aWriteThatAnotherNodeAnsweredIsNotCounted() throws Exception {
+        String elsewhere =
+                """
+                {"time":2000000000,"process":"nemesis","type":"info","f":"answered-elsewhere","value":{"command":"c2-1","node":"n1"}}
+                """;
+        assertThat(judge(CUT + writeAtN3(elsewhere) + read(2, "n3", 1)).sentence())
+                .contains("and still answered 1 read;");
+        assertThat(judge(CUT + writeAtN3("") + read(2, "n3", 1)).sentence())
+                .contains("and still acknowledged 1 write and answered 1 read;");
+    }
+
+    @Test
+    void withoutThatEventTheNodesRecordsTellWhoAcknowledged() throws Exception {
+        assertThat(judgeWithWriteAppliedByN1At(1_900_000_000)).contains("still answered 1 read;");
+        assertThat(judgeWithWriteAppliedByN1At(3_500_000_000L)).contains("acknowledged 1 write");
+    }
+
+    private String judgeWithWriteAppliedByN1At(long nanos) throws Exception {
+        var entry = new Applied.Entry(1, 2, "command", "c2-1", "write", "y", 1L, true, null, null);
+        var n1 =
+                new NodeStreams(
+                        "n1", List.of(new Applied("n1", 1, nanos, entry)), List.of(), List.of());
+        RunRecord run =
+                new RunRecord(
+                        record(CUT + writeAtN3("") + read(2, "n3", 1)).history(),
+                        List.of(n1),
+                        List.of(),
+                        Expectations.none());
+        return new Judge()
+                .check("linearizable register", run, Bounds.defaults())
+                .verdict()
+                .sentence();
     }
 
     @Test

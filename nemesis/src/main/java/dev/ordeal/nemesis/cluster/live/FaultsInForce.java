@@ -439,7 +439,9 @@ final class FaultsInForce {
         }
         Prober prober = new Prober(spec.system(), host, desired);
         return switch (injection) {
-            case Injection.Cut(var links) -> workers.ask(() -> prober.atLinks(links));
+            case Injection.Cut(var links) ->
+                    workers.ask(() ->
+                            expectEffect ? prober.atLinks(links) : prober.atHealedLinks(links));
             case Injection.Killed(var nodes) ->
                     workers.ask(() -> killed(nodes, prober, expectEffect));
             case Injection.AtConnections tcp ->

@@ -36,13 +36,17 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
 
-/// Probes the behaviour of nodes and links, not the commands that were sent to them. It takes less than a second for any number of them.
+/// Probes the behaviour of nodes and links, not the commands that were sent to them. It takes less than a second for any number of them,
+/// unless nodes have to reconnect.
 record Prober(TestedSystem system, NodeHost host, DesiredState desired) {
     private static final Duration PING_WAIT = Duration.ofMillis(300);
     private static final Duration SILENCE = Duration.ofMillis(300);
 
     /// How long a message that must arrive is sent again. The last attempt still ends in time.
     private static final Duration PATIENCE = Duration.ofMillis(500);
+
+    /// The same after a cut was lifted. Nodes may keep a stalled connection for a second or more before they open a new one.
+    private static final Duration TIME_TO_RECONNECT = Duration.ofSeconds(3);
 
     private static final Duration PAUSE = Duration.ofMillis(20);
     private static final Duration LATE_PING_WAIT = Duration.ofMillis(800);
@@ -70,6 +74,16 @@ record Prober(TestedSystem system, NodeHost host, DesiredState desired) {
 
     /// Sends pings in both directions of each link.
     ProbeResult atLinks(SortedSet<Link> links) throws InterruptedException {
+        return atLinks(links, PATIENCE);
+    }
+
+    /// As [#atLinks], for links that were cut until now. It gives their nodes the time to reconnect.
+    ProbeResult atHealedLinks(SortedSet<Link> links) throws InterruptedException {
+        return atLinks(links, TIME_TO_RECONNECT);
+    }
+
+    private ProbeResult atLinks(SortedSet<Link> links, Duration patience)
+            throws InterruptedException {
         SortedSet<Link> pings = new TreeSet<>(links);
         links.forEach(link -> pings.add(link.reverse()));
         Optional<Map<Link, Integer>> arrived =
@@ -77,7 +91,7 @@ record Prober(TestedSystem system, NodeHost host, DesiredState desired) {
         Set<Link> cut = desired.cut();
         return arrived.isPresent()
                 ? atPackets(arrived.get(), (link, count) -> cut.contains(link) == (count == 0))
-                : atEach(pings, this::ping);
+                : atEach(pings, link -> ping(link, patience));
     }
 
     /// Sends packets over each link that is not cut. Of those on `impaired` links some are lost or still wait; `repeated` ones arrive
@@ -111,20 +125,24 @@ record Prober(TestedSystem system, NodeHost host, DesiredState desired) {
 
     /// A ping over a cut link must not arrive, and one over an intact pair must be answered. If only the response is blocked, the ping need
     /// not arrive: an old connection carries it, but the system may have closed that.
-    private Finding ping(Link link) throws IOException {
+    ///
+    /// @param patience how long a ping is sent again that must be answered
+    private Finding ping(Link link, Duration patience) throws IOException {
         requireRunning(link.from(), link.from().name());
         requireRunning(link.to(), link.to().name());
         boolean arrives = !desired.cut().contains(link);
         boolean returns = arrives && !desired.cut().contains(link.reverse());
+        Duration retryTime = returns ? patience : PATIENCE;
+        Duration limit = retryTime.plus(LOOK).minus(PATIENCE);
         long began = System.nanoTime();
         while (true) {
             String token = UUID.randomUUID().toString();
             boolean answered = ping(link, token, PING_WAIT);
-            boolean seen = answered || pinged(link.to(), token, leftOf(LOOK, began));
+            boolean seen = answered || pinged(link.to(), token, leftOf(limit, began));
             boolean asExpected = answered == returns && (arrives || !seen);
             boolean tooMuch = (answered && !returns) || (seen && !arrives);
             boolean enough = tooMuch || (asExpected && seen == arrives);
-            if (enough || leftOf(PATIENCE, began).isNegative()) {
+            if (enough || leftOf(retryTime, began).isNegative()) {
                 String fate = seen ? "ping seen but not" : "ping neither seen nor";
                 String late = fate + " answered within " + PING_WAIT.toMillis() + " ms";
                 return new Finding(asExpected, link.toString(), answered ? "ping answered" : late);
@@ -416,7 +434,7 @@ record Prober(TestedSystem system, NodeHost host, DesiredState desired) {
             case FLAPPING ->
                     expectEffect
                             ? atEach(links, it -> flap(it, LinkTrouble.flapNanos(injection)))
-                            : atLinks(links);
+                            : atHealedLinks(links);
             case LOSSY -> atLosses(links, trouble.lost().keySet(), reordered);
             case THROTTLED -> atLosses(links, trouble.bytesPerSecond().keySet(), reordered);
             // Even if another fault loses some packets, more arrive than were sent.

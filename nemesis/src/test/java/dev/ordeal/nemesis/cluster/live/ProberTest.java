@@ -74,6 +74,23 @@ final class ProberTest {
     }
 
     @Test
+    void afterHealingNodesGetTheTimeToReconnect() throws InterruptedException {
+        // Pings are at least 20 ms apart, so this takes longer than other probes wait.
+        Map<Link, Integer> pings = new ConcurrentHashMap<>();
+        Network reconnecting =
+                new Network(Set.of(), Set.of()) {
+                    @Override
+                    public boolean reaches(Link link, Duration timeout) {
+                        return pings.merge(link, 1, Integer::sum) > 30;
+                    }
+                };
+        ProbeResult probe =
+                new Prober(new Echoing(reconnecting), reconnecting, DesiredState.of(List.of()))
+                        .atHealedLinks(new TreeSet<>(N1_ALONE));
+        assertThat(probe.asExpected()).as(probe.evidence()).isTrue();
+    }
+
+    @Test
     void oneWayMeansThatTheOtherWayIsSeen() throws InterruptedException {
         Set<Link> deaf = Set.of(new Link(N2, N1), new Link(N3, N1));
         ProbeResult probe = probe(deaf, new Network(deaf, Set.of()), new Injection.Cut(deaf));

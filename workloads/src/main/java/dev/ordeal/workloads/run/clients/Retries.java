@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run.clients;
 
+import dev.ordeal.checker.history.AnsweredElsewhere;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.nodes.RepeatedAnswers;
@@ -109,13 +110,16 @@ public final class Retries {
 
         private void answered(NodeId by, Completion completion) {
             Completion before = known;
+            String name = id.session() + "-" + id.sequence();
+            if (before == null && isCertain(completion) && !by.equals(call.slot().node())) {
+                recorder.annotate(new AnsweredElsewhere(name, by.name())::toEvent);
+            }
             attempted(completion);
             if (before != null && isCertain(completion)) {
                 compared++;
             }
             if (before != null && isCertain(completion) && !before.equals(completion)) {
                 String key = Descriptions.value(call.operation().key());
-                String name = id.session() + "-" + id.sequence();
                 String change = "%s of %s (%s)".formatted(call.operation().f(), key, name);
                 String sentence =
                         "%s was answered with %s, but its repetition at %s with %s"
