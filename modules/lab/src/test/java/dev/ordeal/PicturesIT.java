@@ -50,7 +50,7 @@ final class PicturesIT {
         takeReportPicture("raft-report", ".banner", "#evidence figure");
         takeReportPicture("timeline", "#timeline", "#faults");
         tab.click("#evidence a[href='#operation-431']");
-        tab.await("document.querySelector('.trace select').value === '431'");
+        tab.await("page.choice.operation?.index === 431");
         takeReportPicture("timeline-operations", "#trace", "#trace");
     }
 

@@ -25,6 +25,8 @@ final class MessageLog {
     private final CompletableFuture<Long> breachNanos;
     private final Deque<Arrived> beforeBreach = new ArrayDeque<>();
     private final List<Arrived> afterBreach = new ArrayList<>();
+    private boolean lacksEarlier;
+    private boolean lacksLater;
 
     private record Arrived(long nanos, Link link, Object message) {}
 
@@ -39,10 +41,13 @@ final class MessageLog {
         if (!breachNanos.isDone()) {
             if (beforeBreach.size() == MOST) {
                 beforeBreach.remove();
+                lacksEarlier = true;
             }
             beforeBreach.add(new Arrived(nanos, link, message));
         } else if (afterBreach.size() < MOST) {
             afterBreach.add(new Arrived(nanos, link, message));
+        } else {
+            lacksLater = true;
         }
     }
 
@@ -58,6 +63,16 @@ final class MessageLog {
         long explainedNanos = breachNanos.getNow(lines.isEmpty() ? 0 : lines.getLast().nanos);
         explanations.forEach(text -> lines.add(new Line(explainedNanos, text)));
         lines.addAll(lines(node, afterBreach, description));
+        if (lacksEarlier) {
+            lines.addFirst(
+                    new Line(
+                            beforeBreach.getFirst().nanos,
+                            "ordeal: earlier messages were not kept"));
+        }
+        if (lacksLater) {
+            lines.add(
+                    new Line(afterBreach.getLast().nanos, "ordeal: later messages were not kept"));
+        }
 
         StringBuilder log = new StringBuilder();
         StringBuilder times = new StringBuilder();

@@ -30,6 +30,7 @@ import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
+import dev.ordeal.results.report.Guidance;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.advice.UncheckedErrors;
 import dev.ordeal.results.report.files.Reports;
@@ -158,13 +159,14 @@ public record JudgedRun(
                 .ifPresent(origin -> SystemSecrets.register(origin.description()));
         ReportedRun reported =
                 ReportedRun.in(directory, facts, run.history(), run.nodes(), judgement);
-        Reports.write(directory, facts, reported);
-        if (page != null) {
-            Folders.write(page, HtmlReport.of(reported));
-        }
         List<String> remarks = collectRemarks(directory, run, judgement);
         if (judgement.violated().isEmpty() && isUsersReplicatedStore(directory, run)) {
             remarks.addAll(run.facts().hints());
+        }
+        Guidance guidance = new Guidance(NextSteps.listFor(directory, judgement), remarks);
+        Reports.write(directory, facts, reported, guidance);
+        if (page != null) {
+            Folders.write(page, HtmlReport.of(reported, guidance));
         }
         String text =
                 reported.text() + remarks.stream().map(JudgedRun::formatNote).collect(joining());
@@ -287,7 +289,8 @@ public record JudgedRun(
 
     /// Judges a run whose record is only its history, and reports it as a history.
     public static JudgedRun runWithoutFolder(RunRecord run, Path page, Bounds bounds) {
-        return report(run.history(), new Judge().judge(run, bounds), page, TextReport::ofHistory);
+        return report(
+                run.history(), new Judge().judge(run, bounds), page, TextReport::ofHistory, null);
     }
 
     /// Judges a history from any source with one check.
@@ -302,7 +305,20 @@ public record JudgedRun(
     /// The same for exactly these checks.
     public static JudgedRun history(
             History history, List<String> checks, @Nullable Path page, Judge judge, Bounds bounds) {
-        return history(history, checks, List.of(), page, judge, bounds, TextReport::ofHistory);
+        return history(
+                history, checks, List.of(), page, judge, bounds, TextReport::ofHistory, null);
+    }
+
+    /// The same for a history that was read from this file or folder, which its page names.
+    public static JudgedRun historyIn(
+            Path source,
+            History history,
+            List<String> checks,
+            @Nullable Path page,
+            Judge judge,
+            Bounds bounds) {
+        return history(
+                history, checks, List.of(), page, judge, bounds, TextReport::ofHistory, source);
     }
 
     /// The same for a check that has no registered name.
@@ -319,12 +335,17 @@ public record JudgedRun(
             @Nullable Path page,
             Bounds bounds) {
         return history(
-                history, checks, ownChecks, page, new Judge(), bounds, TextReport::ofHistory);
+                history, checks, ownChecks, page, new Judge(), bounds, TextReport::ofHistory, null);
     }
 
-    /// The same for a row of a table: its text is only the sentence of the verdict.
+    /// As [#historyIn], for a row of a table: its text is only the sentence of the verdict.
     public static JudgedRun historyInOneLine(
-            History history, List<String> checks, @Nullable Path page, Judge judge, Bounds bounds) {
+            Path source,
+            History history,
+            List<String> checks,
+            @Nullable Path page,
+            Judge judge,
+            Bounds bounds) {
         return history(
                 history,
                 checks,
@@ -332,7 +353,8 @@ public record JudgedRun(
                 page,
                 judge,
                 bounds,
-                (same, judgement) -> judgement.verdict().sentence());
+                (same, judgement) -> judgement.verdict().sentence(),
+                source);
     }
 
     private static JudgedRun history(
@@ -342,7 +364,8 @@ public record JudgedRun(
             @Nullable Path page,
             Judge judge,
             Bounds bounds,
-            BiFunction<History, Judgement, String> report) {
+            BiFunction<History, Judgement, String> report,
+            @Nullable Path source) {
         RunRecord run =
                 new RunRecord(
                         history,
@@ -354,17 +377,18 @@ public record JudgedRun(
         Judgement judgement =
                 new Judgement(
                         checks.stream().map(check -> judge.check(check, run, bounds)).toList());
-        return report(history, judgement, page, report);
+        return report(history, judgement, page, report, source);
     }
 
     private static JudgedRun report(
             History history,
             Judgement judgement,
             @Nullable Path page,
-            BiFunction<History, Judgement, String> report) {
+            BiFunction<History, Judgement, String> report,
+            @Nullable Path source) {
         Thread.interrupted();
         if (page != null) {
-            Folders.write(page, HtmlReport.of(null, history, List.of(), judgement));
+            Folders.write(page, HtmlReport.ofHistory(source, history, judgement));
         }
 
         String text = report.apply(history, judgement);

@@ -8,6 +8,7 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,9 +30,9 @@ final class LongHistoryPageTest {
                 .contains("cannot be next: the state is");
         Map<Integer, Integer> places = new HashMap<>();
         JsonNode columns = page.data().path("operations");
-        for (int i = 0; i < columns.path("index").size(); i++) {
-            places.put(
-                    columns.path("index").path(i).asInt(), columns.path("place").path(i).asInt());
+        List<Integer> indexes = page.listOperations();
+        for (int i = 0; i < indexes.size(); i++) {
+            places.put(indexes.get(i), columns.path("place").path(i).asInt());
         }
         for (JsonNode operation : evidence.path("operations")) {
             assertThat(places).containsKey(operation.asInt());

@@ -142,8 +142,9 @@ record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, Pr
             List<String> checks = settings.others.select(start.check(), history);
             JudgedRun judged =
                     alone
-                            ? JudgedRun.history(history, checks, page, judge, bounds)
-                            : JudgedRun.historyInOneLine(history, checks, page, judge, bounds);
+                            ? JudgedRun.historyIn(path, history, checks, page, judge, bounds)
+                            : JudgedRun.historyInOneLine(
+                                    path, history, checks, page, judge, bounds);
             Judgement judgement = judged.judgement();
             if (graph != null) {
                 EvidenceGraph.write(graph, history, judgement);

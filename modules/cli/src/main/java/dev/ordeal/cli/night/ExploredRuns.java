@@ -21,11 +21,14 @@ import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
+import dev.ordeal.workloads.session.NextSteps;
 import dev.ordeal.workloads.session.Program;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -95,6 +98,9 @@ record ExploredRuns(
                         + seed;
         Exploration.Listener listener =
                 new Exploration.Listener() {
+                    // For each finding that is a bug of an earlier night, the signature of that
+                    // bug.
+                    private final Map<Signature, Signature> returned = new HashMap<>();
 
                     @Override
                     public void note(String sentence) {
@@ -118,6 +124,8 @@ record ExploredRuns(
 
                     @Override
                     public void found(Confirmed finding) {
+                        triage.recognizeReturned(turn, finding.violation())
+                                .ifPresent(earlier -> returned.put(finding.signature(), earlier));
                         add(finding);
                     }
 
@@ -127,22 +135,27 @@ record ExploredRuns(
                     }
 
                     @Override
-                    public void seenAgain(Signature signature) {
+                    public void seenAgain(Signature found) {
+                        Signature signature = returned.getOrDefault(found, found);
                         violations.add(
                                 turn.campaign(), signature, signature.title(), typed, List.of());
                     }
 
                     private void add(Triaged found) {
                         violations.dismissSuspects();
+                        Signature signature =
+                                returned.getOrDefault(found.signature(), found.signature());
                         violations.add(
                                 turn.campaign(),
-                                found.signature(),
+                                signature,
                                 found.violation().sentence(),
                                 typed,
                                 List.of());
-                        violations.addRun(found.signature(), found.violation(), typed, null);
-                        triage.keepIfSmaller(turn, found.signature(), found);
-                        triage.keepWorstSymptom(turn, found.signature(), found.violation(), null);
+                        violations.addRun(signature, found.violation(), typed, null);
+                        if (signature.equals(found.signature())) {
+                            triage.keepIfSmaller(turn, signature, found);
+                        }
+                        triage.keepWorstSymptom(turn, signature, found.violation(), null);
                         turn.saveBugs();
                     }
                 };
@@ -156,6 +169,7 @@ record ExploredRuns(
         try (Journal journal = Journal.begin(directory, space.base(), shard, corpus)) {
             Exploration exploration =
                     new Exploration(space, journal, results, violations.known(), listener);
+            exploration.offer(List.of(NextSteps.repeatSearchWith(typed)));
             Cancellation.Registration interrupt =
                     turn.triageDeadline().onCancel(exploration::interrupt);
             try (interrupt) {

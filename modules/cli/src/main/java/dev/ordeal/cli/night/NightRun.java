@@ -50,7 +50,7 @@ final class NightRun {
         this.violations = new Violations(begun, suite.known().keySet(), results, out);
         this.ledger = new Ledger(begun, violations, results, stop, publisher);
         this.results = results;
-        this.triage = new NightTriage(violations, results, out);
+        this.triage = new NightTriage(violations, suite, results, out);
         this.boards = new BoardSearch(violations, results, out);
     }
 

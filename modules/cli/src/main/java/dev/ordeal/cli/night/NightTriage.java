@@ -48,6 +48,7 @@ final class NightTriage {
                     .thenComparingInt(plan -> plan.plan().operationCount());
 
     private final Violations violations;
+    private final ReturningBugs returning;
     private final Path results;
     private final PrintWriter out;
     private final SeenBugs seenBugs = new SeenBugs();
@@ -55,7 +56,8 @@ final class NightTriage {
     /// Pairs of a bug and a symptom. One that did not repeat is not shrunk again in each later run.
     private final Set<List<Signature>> triedSymptoms = new HashSet<>();
 
-    NightTriage(Violations violations, Path results, PrintWriter out) {
+    NightTriage(Violations violations, Suite suite, Path results, PrintWriter out) {
+        this.returning = new ReturningBugs(violations, suite);
         this.out = out;
         this.violations = violations;
         this.results = results;
@@ -122,7 +124,9 @@ final class NightTriage {
                 triaged.map(Triaged::violation)
                         .orElse(isDeterministic ? violation.notShrunk() : violation);
         Optional<Signature> known = violations.recognize(smallest);
-        Signature signature = known.orElse(smallest.bug().toSignature());
+        Optional<Signature> returned =
+                known.isPresent() ? Optional.empty() : recognizeReturned(turn, violation);
+        Signature signature = known.or(() -> returned).orElse(smallest.bug().toSignature());
         seenBugs.add(violation.bug(), smallest.bug(), signature);
         violations.add(
                 turn.campaign(),
@@ -131,7 +135,13 @@ final class NightTriage {
                 command,
                 List.of(plan.spec().seed()));
         violations.addRun(signature, violation, command, recorded);
-        if (triaged.isPresent()) {
+        if (returned.isPresent()) {
+            // The bug keeps its plan, because this one shows another symptom.
+            violations.addRecord(
+                    signature,
+                    plan,
+                    triaged.orElse(null) instanceof Confirmed run ? run.judged() : null);
+        } else if (triaged.isPresent()) {
             keepIfSmaller(turn, signature, triaged.get());
         } else if (violations.planOf(signature).isEmpty()) {
             violations.keep(signature, plan, "not repeated", recorded);
@@ -139,7 +149,12 @@ final class NightTriage {
             violations.keep(signature, plan, repeats(turn, violation), recorded);
         }
         keepWorstSymptom(turn, signature, violation, recorded);
-        return known.isPresent() ? Novelty.KNOWN : Novelty.NEW;
+        return known.isPresent() || returned.isPresent() ? Novelty.KNOWN : Novelty.NEW;
+    }
+
+    /// Returns the bug of an earlier night that a violation with an unknown id [really is][ReturningBugs].
+    Optional<Signature> recognizeReturned(Turn turn, Violation violation) {
+        return returning.recognize(turn, violation);
     }
 
     /// Shrinks a run once more, for its worst symptom. A bug is named after that symptom, but the smallest run that

@@ -81,6 +81,10 @@ final class Violations {
         return signature;
     }
 
+    List<Sightings> ofEarlierNights() {
+        return earlier.all();
+    }
+
     List<Sightings> ofTonight() {
         return List.copyOf(found.values());
     }

@@ -11,6 +11,7 @@ import dev.ordeal.cli.terminal.SystemOptions;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
 import dev.ordeal.results.record.PrivateFolders;
+import dev.ordeal.results.report.NextStep;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.guided.Exploration;
 import dev.ordeal.search.guided.Journal;
@@ -21,6 +22,7 @@ import dev.ordeal.search.triage.KnownBugs;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
+import dev.ordeal.workloads.session.NextSteps;
 import dev.ordeal.workloads.session.Program;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -173,11 +175,21 @@ public final class ExploreCommand extends OrdealCommand {
             return ExitCode.VALID.number();
         }
         KnownBugs known = new KnownBugs(knownIds);
+        String repeat = Program.command(typed(Set.of("--seed", "--resume"))) + " --seed " + chosen;
+        NextStep resume =
+                new NextStep(
+                        "to resume",
+                        "%s --seed %s --resume"
+                                .formatted(
+                                        Program.command(
+                                                typed(Set.of("--seed", "--resume", "--tries"))),
+                                        chosen));
         SearchSummary summary;
         try (Journal journal = openJournal(space);
                 SearchPrinter printer = new SearchPrinter(record, keepGoing)) {
             Exploration exploration =
                     new Exploration(space, journal, record.results(), known, printer);
+            exploration.offer(List.of(NextSteps.repeatSearchWith(repeat), resume));
             if (takesClassOfPlan) {
                 exploration.withoutShrinking();
             }
@@ -195,9 +207,7 @@ public final class ExploreCommand extends OrdealCommand {
         }
         SearchText.print(summary, messages);
         known.notes().forEach(note -> messages.println("note: " + Printable.line(note)));
-        messages.printf(
-                "to resume: %s --seed %s --resume%n",
-                Program.command(typed(Set.of("--seed", "--resume", "--tries"))), chosen);
+        messages.println(resume.toLine());
         shard.write(
                 "explore",
                 Map.of("command", identity(), "seed", chosen),

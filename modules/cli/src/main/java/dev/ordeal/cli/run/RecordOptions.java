@@ -10,7 +10,7 @@ import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.session.JudgedRun;
-import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.session.NextSteps;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -70,8 +70,8 @@ final class RecordOptions {
         PrintWriter messages = messages();
         messages.print(verbose ? judged.text() : judged.brief());
         messages.println("report: " + run.report());
-        messages.println("to repeat it: " + Program.command("replay", run.plan()));
-        messages.println("to keep it as a regression test: " + Program.command("keep", run.path()));
+        messages.println(NextSteps.repeat(run).toLine());
+        messages.println(NextSteps.keep(run).toLine());
     }
 
     /// Where everything but the verdict is printed.

@@ -9,7 +9,7 @@ import dev.ordeal.results.record.Secrets;
 import dev.ordeal.search.guided.Exploration;
 import dev.ordeal.search.triage.Confirmed;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.session.NextSteps;
 import java.io.PrintWriter;
 import java.util.Locale;
 
@@ -81,7 +81,7 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
         }
         hasFound = true;
         if (record.verbose()) {
-            messages.println("to shrink it further: " + Program.command("shrink", run.plan()));
+            messages.println(NextSteps.shrink(run).toLine());
             Inevitability.read(run).ifPresent(this::print);
         }
         messages.println(

@@ -76,7 +76,7 @@ final class SearchText {
         if (summary.discoveries().isEmpty() && summary.tries() > 0) {
             Map<String, Boolean> goals = new TreeMap<>(summary.reach().expected());
             if (!isApplication) {
-                goals.putAll(summary.reach().milestones());
+                goals.putAll(summary.milestones());
                 print(summary.reach(), out);
                 if (summary.tries() >= MIN_TRIES_OF_CURVE) {
                     printCurve(summary.curve(), out);

@@ -18,7 +18,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
-import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.session.NextSteps;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,9 +124,7 @@ final class TerminalRun {
         }
         terminal.printViolation(judged, directory());
         if (Executor.of(scenario).isDeterministic() && scenario.strikes().size() > 1) {
-            out.println(
-                    "to find out which faults it needs: "
-                            + Program.command("shrink", directory().path()));
+            out.println(NextSteps.shrink(directory()).toLine());
         }
         // Scripts take the verdict from the last line.
         out.println(judged.lastLine());

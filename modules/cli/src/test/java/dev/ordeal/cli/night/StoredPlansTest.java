@@ -3,11 +3,13 @@ package dev.ordeal.cli.night;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.night.Progress;
+import dev.ordeal.results.site.Retention;
 import dev.ordeal.workloads.execute.Cancellation;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +41,9 @@ final class StoredPlansTest {
                         new Share(0, 0),
                         over);
 
-        NightTriage triage = new NightTriage(violations, results, out);
+        Suite suite =
+                new Suite("suite", Duration.ZERO, true, 1, 10, Retention.ALL, Map.of(), List.of());
+        NightTriage triage = new NightTriage(violations, suite, results, out);
         try (NightEnvironment environment = new NightEnvironment(ledger, out)) {
             new StoredPlans(violations, triage, environment, results, out)
                     .search(turn, files.subList(1, 3));

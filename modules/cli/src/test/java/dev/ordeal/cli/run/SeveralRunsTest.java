@@ -148,6 +148,7 @@ final class SeveralRunsTest {
                         List.of(),
                         List.of(),
                         excuses,
+                        Map.of(),
                         figures));
     }
 

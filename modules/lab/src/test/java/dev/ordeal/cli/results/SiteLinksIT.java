@@ -40,10 +40,6 @@ final class SiteLinksIT {
               search: {explore: register, system: store/ordeal.yaml, faults: partition, runs: 1, shrink: 0s}
             """;
 
-    /// The text of each table or picture that is wider than its box.
-    private static final String CUT_OFF =
-            "[...document.querySelectorAll('.scroll')].filter((box) => box.scrollWidth > box.clientWidth + 1).map((box) => box.textContent.slice(0, 80))";
-
     @TempDir static Path project;
     @TempDir Path scratch;
 
@@ -189,19 +185,27 @@ final class SiteLinksIT {
         }
         tab.evaluate(
                 "document.querySelectorAll('details').forEach((folded) => { folded.open = true; })");
-        if (width == 1400) {
-            assertThat(tab.evaluate(CUT_OFF)).as("cut off in %s", address).isEmpty();
-        }
+        assertThat(tab.findCutOff()).as("cut off in %s", address).isEmpty();
         for (JsonNode hash :
                 tab.evaluate(
-                        "[...new Set([...document.querySelectorAll('a[href^=\"#\"]')].map((link) => link.hash))]")) {
-            tab.evaluate("document.querySelector('a[href=%s]').click()".formatted(hash));
-            tab.await(
-                    hash.asText().startsWith("#operation-")
-                            ? "'#operation-' + page.choice.operation?.index === " + hash
-                            : "document.querySelector(':target')");
+                        "[...new Set([...document.querySelectorAll('a[href^=\"#\"]:not(.row:nth-child(n + 9) a)')].map((link) => link.hash))]")) {
+            // A link in a list is gone once another one has changed the view.
+            tab.evaluate(
+                    "(document.querySelector('a[href=%1$s]') || {click: () => { location.hash = %1$s; }}).click()"
+                            .formatted(hash));
+            tab.await(describeArrival(hash));
         }
         return tab.evaluate("[...document.links].map((link) => link.href)");
+    }
+
+    /// Returns the condition that holds after a link within a page was followed: to an operation, to a view, or to a part.
+    private static String describeArrival(JsonNode hash) {
+        if (hash.asText().startsWith("#operation-")) {
+            return "'#operation-' + page.choice.operation?.index === " + hash;
+        }
+        return hash.asText().contains("=")
+                ? "location.hash.startsWith('#from=')"
+                : "document.getElementById(decodeURIComponent(%s.slice(1)))".formatted(hash);
     }
 
     private static void assertReadable(URI address) throws IOException {

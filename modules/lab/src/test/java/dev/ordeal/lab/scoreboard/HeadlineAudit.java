@@ -112,7 +112,7 @@ final class HeadlineAudit {
         List<Call> served =
                 run.calls.stream()
                         .filter(call ->
-                                call.isBy(node)
+                                call.isAnsweredBy(node)
                                         && call.isOk()
                                         && call.invoked() >= from
                                         && call.returned() <= to)

@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 final class RawRun {
     static final ObjectMapper JSON = new ObjectMapper();
 
+    /// The field of a request that this class adds, if another node has answered it.
+    private static final String ANSWERED_BY = "answeredBy";
+
     final List<Call> calls = new ArrayList<>();
     final List<JsonNode> nemesis = new ArrayList<>();
     final List<JsonNode> applied = new ArrayList<>();
@@ -55,7 +58,12 @@ final class RawRun {
         /// @param who `n1` or `process 4`
         boolean isBy(String who) {
             return has(request, "node", who)
+                    || isAnsweredBy(who)
                     || has(request, "process", who.replace("process ", ""));
+        }
+
+        boolean isAnsweredBy(String node) {
+            return has(request, request.has(ANSWERED_BY) ? ANSWERED_BY : "node", node);
         }
 
         JsonNode written() {
@@ -104,6 +112,14 @@ final class RawRun {
             String process = line.path("process").asText();
             if (process.equals("nemesis")) {
                 nemesis.add(line);
+                if (has(line, "f", "answered-elsewhere")) {
+                    open.values().stream()
+                            .map(calls::get)
+                            .filter(call -> has(line.path("value"), "command", call.command()))
+                            .forEach(call ->
+                                    ((ObjectNode) call.request)
+                                            .set(ANSWERED_BY, line.at("/value/node")));
+                }
             } else if (has(line, "type", "invoke")) {
                 open.put(process, calls.size());
                 calls.add(new Call(line, line));

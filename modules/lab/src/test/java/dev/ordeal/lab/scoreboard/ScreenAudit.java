@@ -123,6 +123,8 @@ final class ScreenAudit {
         Pattern.compile("(?s)```\n(.*?)\n```")
                 .matcher(String.join("\n", markdown))
                 .results()
+                // The commands state nothing about the run.
+                .filter(block -> !block.group(1).startsWith("# to repeat"))
                 .forEach(block -> wrong.addAll(falseLines(block.group(1))));
         List<List<String>> table =
                 markdown.stream()
@@ -517,7 +519,7 @@ final class ScreenAudit {
                         run.events("node", part[2], "role", "leader", "term", part[3]).stream()
                                 .anyMatch(event -> isPast(part[1], event.path("nanos").asLong())));
         lines.add(
-                "<time>  strike <n>, ([^:,]+)(?:, is healed|: <text>)",
+                "<time>  strike <n>, ([^:,]+)(?:, is (?:healed|lifted, but .+|still in force .+)|: <text>)",
                 part ->
                         faults.stream()
                                 .filter(fault ->

@@ -45,8 +45,8 @@ public final class HtmlPage {
         if (template.contains("@LICENCE@")) {
             all.add(own(CHARTS + "dist/uPlot.iife.min.js").strip());
         }
-        all.add(own("blocks.js"));
-        all.add(own("finding.js"));
+        List.of("blocks.js", "finding.js", "words.js", "address.js")
+                .forEach(name -> all.add(own(name)));
         all.addAll(scripts);
         Map<String, String> filled = new HashMap<>(parts);
         filled.put("STYLE", own(CHARTS + "dist/uPlot.min.css") + own("page.css"));

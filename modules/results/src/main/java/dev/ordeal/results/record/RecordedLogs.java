@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -51,17 +52,20 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
 
     /// Lines of all nodes, merged by time.
     ///
-    /// @param isComplete whether the logs have no others
-    public record Excerpt(List<Line> lines, boolean isComplete) {
-        public static final Excerpt NONE = new Excerpt(List.of(), true);
+    /// @param unread where the logs have other lines
+    public record Excerpt(List<Line> lines, List<Unread> unread) {
+        public static final Excerpt NONE = new Excerpt(List.of(), List.of());
     }
+
+    /// A time in which a node logged lines that were not read.
+    public record Unread(String node, long fromNanos, long toNanos) {}
 
     /// What a node wrote at one time.
     private record Part(long atNanos, long from, long to) {}
 
     /// Of each node, about so many lines: those that are nearest to one of these moments.
     public Excerpt nearest(NavigableSet<Long> moments, int maxLines) {
-        boolean isComplete = true;
+        List<Unread> unread = new ArrayList<>();
         Set<Line> lines =
                 new TreeSet<>(
                         Comparator.comparingLong(Line::atNanos)
@@ -72,23 +76,43 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
             try (RandomAccessFile log =
                     new RandomAccessFile(directory.node(node).resolve("node.log").toFile(), "r")) {
                 List<Part> parts = parts(node);
-                parts.sort(Comparator.comparingLong(part -> distance(moments, part.atNanos)));
+                List<Part> nearestFirst = new ArrayList<>(parts);
+                nearestFirst.sort(
+                        Comparator.comparingLong(part -> distance(moments, part.atNanos)));
                 Map<Long, PowerLoss> losses =
                         PowerLoss.byLogOffset(directory.node(node).resolve(PowerLoss.FILE));
                 int limit = lines.size() + maxLines;
-                for (Part part : parts) {
+                Set<Part> whollyRead = new HashSet<>();
+                for (Part part : nearestFirst) {
                     if (lines.size() >= limit) {
-                        isComplete = false;
                         break;
                     }
-                    isComplete &= part.to - part.from <= MOST_BYTES;
                     lines.addAll(read(node, log, part, losses));
+                    if (part.to - part.from <= MOST_BYTES) {
+                        whollyRead.add(part);
+                    }
                 }
+                unread.addAll(joinUnread(node, parts, whollyRead));
             } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
                 // The other nodes still explain something.
             }
         }
-        return new Excerpt(List.copyOf(lines), isComplete);
+        return new Excerpt(List.copyOf(lines), unread);
+    }
+
+    /// Joins neighbouring parts of a log that were not read.
+    private static List<Unread> joinUnread(String node, List<Part> parts, Set<Part> whollyRead) {
+        List<Unread> unread = new ArrayList<>();
+        boolean followsUnread = false;
+        for (Part part : parts) {
+            boolean isUnread = !whollyRead.contains(part);
+            if (isUnread) {
+                long fromNanos = followsUnread ? unread.removeLast().fromNanos : part.atNanos;
+                unread.add(new Unread(node, fromNanos, part.atNanos));
+            }
+            followsUnread = isUnread;
+        }
+        return unread;
     }
 
     /// How far a time is from the nearest of these moments.

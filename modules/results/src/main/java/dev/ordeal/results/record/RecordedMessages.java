@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
 public record RecordedMessages(List<RecordedMessage> all, int gap, List<String> nodes) {
     public static final RecordedMessages NONE = new RecordedMessages(List.of(), -1, List.of());
 
+    /// The simulator keeps so many messages before the first broken rule, and as many after it.
+    public static final int KEPT_BY_SIMULATOR = 20_000;
+
     private static final String GAP = "{\"leftOut\":";
     private static final Pattern RECEIVED = Pattern.compile("[0-9.]+ s from (\\S+): (.*)\\R");
 

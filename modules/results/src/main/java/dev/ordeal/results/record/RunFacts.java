@@ -126,6 +126,14 @@ public record RunFacts(
         return Optional.of(whole.replaceFirst(" --disk (strict|lenient)", ""));
     }
 
+    /// Returns the sentence with which reports name the planted bug; empty if the run has none.
+    public Optional<String> describePlantedBug() {
+        return Optional.ofNullable(bug)
+                .map(
+                        "The bug \"%s\" was planted in the nodes of this run: a violation is expected."
+                                ::formatted);
+    }
+
     /// What `--cluster` calls a cluster that files know by this name.
     public static String clusterWord(String stored) {
         return stored.equals("jvm") ? "one-jvm" : stored;

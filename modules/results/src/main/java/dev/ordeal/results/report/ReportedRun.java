@@ -49,6 +49,7 @@ import dev.ordeal.results.report.summary.Figures;
 import dev.ordeal.results.report.summary.Story;
 import dev.ordeal.results.report.text.BriefReport;
 import dev.ordeal.results.report.text.TextReport;
+import dev.ordeal.results.report.timeline.Disturbance;
 import dev.ordeal.results.report.timeline.LineTimes;
 import dev.ordeal.results.report.timeline.LogEntries;
 import dev.ordeal.results.report.timeline.NodeTimelines;
@@ -78,6 +79,7 @@ public final class ReportedRun {
     public final long originNanos;
 
     public final Timeline timeline;
+    public final List<Disturbance> disturbances;
     public final Figures figures;
 
     /// The times near which a long record is worth reading.
@@ -179,6 +181,7 @@ public final class ReportedRun {
 
         this.ends = new OperationEnds(history, facts == null ? 0 : facts.timeoutNanos());
         this.timeline = Timeline.of(history);
+        this.disturbances = Disturbance.allIn(history, timeline);
         this.figures = Figures.of(history);
         this.originNanos = facts == null ? 0 : facts.originNanos();
         Stream<NodeStreams> known = facts == null ? Stream.empty() : nodes.stream();

@@ -33,6 +33,9 @@ final class NightPage {
     /// By the id of the violation.
     private final Map<String, Night.Details> details = new TreeMap<>();
 
+    /// By the id of the violation, the bug that was planted in the run of its report, which may be one of an earlier night.
+    private final Map<String, String> plantedBugs = new TreeMap<>();
+
     NightPage(
             Path results,
             Night night,
@@ -63,6 +66,11 @@ final class NightPage {
                     .or(() -> remembered(seen, memory))
                     .ifPresent(known -> details.put(seen.id(), known));
         }
+        details.forEach((id, known) ->
+                allRuns.stream()
+                        .filter(run -> run.report().equals(known.report()))
+                        .flatMap(run -> Stream.ofNullable(run.summary().bug()))
+                        .forEach(bug -> plantedBugs.put(id, bug)));
     }
 
     static Path file(Path results, String night) {
@@ -80,6 +88,7 @@ final class NightPage {
         data.put("groups", night.groups());
         data.put("details", details);
         data.put("runs", runs);
+        data.put("plantedBugs", plantedBugs);
         data.put("searches", searches);
         data.put("files", files);
         data.put("previous", previous);

@@ -13,6 +13,7 @@ import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.results.report.NextStep;
 import dev.ordeal.results.report.summary.StatusCounts;
 import java.io.IOException;
 import java.io.Serializable;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// The page of a search, `searches/NAME/index.html`. Its data is also in `summary.json` beside it, for the site of all runs.
 ///
@@ -53,19 +55,24 @@ public record SearchPage(
     /// @param name of its directory
     /// @param verdict `unfinished` while it runs without a finding
     /// @param tries their number by result
+    /// @param plantedBug null if it has none, or if that was not recorded
+    /// @param nextSteps the commands that repeat and resume it
     public record Head(
             String name,
             String writtenAt,
             boolean ended,
             String verdict,
             String sentence,
-            Map<String, Integer> tries) {}
+            Map<String, Integer> tries,
+            @Nullable String plantedBug,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<NextStep> nextSteps) {}
 
     /// A finding.
     ///
     /// @param index of the try that showed it first
     /// @param report its path in the results directory; empty if it has none
     /// @param brief what the terminal said about it; may be empty
+    /// @param nextSteps the commands for its record
     public record Bug(
             String id,
             String title,
@@ -73,7 +80,8 @@ public record SearchPage(
             int index,
             boolean known,
             String report,
-            String brief) {}
+            String brief,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<NextStep> nextSteps) {}
 
     /// Tries that got no verdict for one reason.
     ///
@@ -85,16 +93,18 @@ public record SearchPage(
     /// @param tries how many were counted: a resumed search may have more
     /// @param struck for each node and kind of fault, the tries in which that took effect
     /// @param errors for each HTTP status that no fault explains, the sentence of the first try with it
+    /// @param excused for each kind of evidence that was excused, a quote from the first try with it
     public record Tested(
             int tries,
             Map<String, Count> checks,
             Map<String, Count> assertions,
             Map<String, Map<String, Count>> struck,
             StatusCounts statuses,
-            @JsonAlias("warnings") @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> errors)
+            @JsonAlias("warnings") @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> errors,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> excused)
             implements Serializable {
         public static final Tested NONE =
-                new Tested(0, Map.of(), Map.of(), Map.of(), StatusCounts.NONE, Map.of());
+                new Tested(0, Map.of(), Map.of(), Map.of(), StatusCounts.NONE, Map.of(), Map.of());
 
         public Tested {
             struck = Objects.requireNonNullElse(struck, Map.of());
@@ -104,15 +114,21 @@ public record SearchPage(
         public Tested plus(Tested other) {
             Map<String, Map<String, Count>> both = new TreeMap<>(struck);
             other.struck.forEach((service, faults) -> both.merge(service, faults, Tested::sum));
-            Map<String, String> firstErrors = new TreeMap<>(other.errors);
-            firstErrors.putAll(errors);
             return new Tested(
                     tries + other.tries,
                     sum(checks, other.checks),
                     sum(assertions, other.assertions),
                     both,
                     statuses.plus(other.statuses),
-                    firstErrors);
+                    keepFirst(errors, other.errors),
+                    keepFirst(excused, other.excused));
+        }
+
+        private static Map<String, String> keepFirst(
+                Map<String, String> first, Map<String, String> later) {
+            Map<String, String> both = new TreeMap<>(later);
+            both.putAll(first);
+            return both;
         }
 
         private static Map<String, Count> sum(Map<String, Count> one, Map<String, Count> other) {
@@ -192,7 +208,7 @@ public record SearchPage(
         for (JsonNode bug : json.path("bugs")) {
             String report = bug.path("report").asText();
             if (!Files.exists(directory.resolve("../../" + report))) {
-                ((ObjectNode) bug).put("report", "");
+                ((ObjectNode) bug).put("report", "").putArray("nextSteps");
             } else if (!report.isEmpty()) {
                 RunDirectory run =
                         new RunDirectory(directory.resolve("../../" + report + "/..").normalize());

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// Until when a client worked on an operation. The history has no such time for one with an unknown outcome.
+/// Until when a client may have worked on an operation. One with an unknown outcome has no return, so its timeout counts.
 public final class OperationEnds {
     private final long timeoutNanos;
 

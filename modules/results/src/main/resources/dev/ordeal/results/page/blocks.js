@@ -34,7 +34,7 @@ const blocks = (() => {
   }
 
   // ---------------------------------------------------------------- tooltip
-  const tip = document.querySelector("body > #tip");
+  const tip = /** @type {HTMLElement} */ (document.querySelector("body > #tip"));
   function showTip(event, lines) {
     tip.replaceChildren(el("b", {}, lines[0]), ...lines.slice(1).filter(Boolean).map((line) => el("div", {}, line)));
     tip.hidden = false;
@@ -43,11 +43,15 @@ const blocks = (() => {
     tip.style.top = (event.clientY + 18 + box.height > innerHeight ? event.clientY - box.height - 12 : event.clientY + 18) + "px";
   }
   function hideTip() { tip.hidden = true; }
-  function withTip(node, lines) {
-    node.addEventListener("pointermove", (event) => { event.stopPropagation(); showTip(event, lines); });
-    node.addEventListener("pointerleave", hideTip);
+  /** Calls `show` while the mouse is over a node, and when a finger taps it. The tooltip of a tap stays until the next touch. */
+  function onHover(node, show) {
+    node.addEventListener("pointermove", (event) => { if (event.pointerType !== "touch") show(event); });
+    node.addEventListener("pointerup", (event) => { if (event.pointerType === "touch") show(event); });
+    node.addEventListener("pointerleave", (event) => { if (event.pointerType !== "touch") hideTip(); });
     return node;
   }
+  addEventListener("pointerdown", hideTip);
+  const withTip = (node, lines) => onHover(node, (event) => showTip(event, lines));
 
   // ---------------------------------------------------------------- tables and badges
   const BADGES = { valid: "✓ valid", violated: "✕ violated", undecided: "? undecided" };
@@ -57,10 +61,11 @@ const blocks = (() => {
   function pairs(entries) {
     return el("dl", { class: "pairs" }, entries.flatMap(([name, value]) => [el("dt", {}, name), el("dd", {}, value)]));
   }
+  /** On a narrow screen, a wide table stacks the cells of each row, each with its heading. */
   function table(caption, head, rows, classes = []) {
-    return el("div", { class: rows.length > 16 ? "scroll tall" : "scroll", tabindex: rows.length > 16 ? 0 : null }, el("table", {}, caption && el("caption", {}, caption),
+    return el("div", { class: rows.length > 16 ? "scroll tall" : "scroll", tabindex: rows.length > 16 ? 0 : null }, el("table", { class: head.length > 3 && "stacks" }, caption && el("caption", {}, caption),
       el("thead", {}, el("tr", {}, head.map((h, i) => el("th", { scope: "col", class: classes[i] }, h)))),
-      el("tbody", {}, rows.map((row) => el("tr", {}, row.map((cell, i) => el("td", { class: classes[i] }, cell)))))));
+      el("tbody", {}, rows.map((row) => el("tr", {}, row.map((cell, i) => el("td", { class: classes[i], "data-head": head[i] }, cell)))))));
   }
 
   // ---------------------------------------------------------------- commands and files
@@ -74,6 +79,10 @@ const blocks = (() => {
       navigator.clipboard?.writeText(text).then(() => { copy.textContent = "Copied"; }, () => {});
     });
     return el("div", { class: "command" }, line, copy);
+  }
+  /** The commands that a reader may run next; see NextStep.java. */
+  function nextSteps(steps) {
+    return el("dl", { class: "next", hidden: !steps.length }, steps.flatMap((step) => [el("dt", {}, step.purpose), el("dd", {}, command(step.command))]));
   }
   /** Shows `fallback`, until it turns out that the raw files in `directory` are there; see RawFiles.java. */
   function ifRawFiles(directory, links, fallback = "") {
@@ -101,7 +110,7 @@ const blocks = (() => {
     const size = () => ({ width: Math.max(120, stage.clientWidth), height: Math.max(100, stage.clientHeight) });
     const axis = { stroke: () => color("muted"), grid: { stroke: () => color("grid"), width: 1 }, ticks: { show: false }, border: { show: true, stroke: () => color("line"), width: 1 } };
     let shown = [];
-    const plot = new uPlot({
+    const plot = new globalThis.uPlot({
       ...size(), padding: [6, right, 0, 0], legend: { show: false },
       cursor: { y: false, drag: { x: false, y: false }, bind: { mousedown: none, mouseup: none, click: none, dblclick: none } },
       scales: {
@@ -120,12 +129,11 @@ const blocks = (() => {
     }, [xs, ...sets.map((set) => set.values.map((y) => (log && !(y > 0) ? null : y)))], stage);
     plot.root.setAttribute("role", "img");
     plot.root.setAttribute("aria-label", title);
-    plot.over.addEventListener("pointermove", (event) => {
+    onHover(plot.over, (event) => {
       const i = plot.posToIdx(event.clientX - plot.over.getBoundingClientRect().left);
       const values = sets.filter((set) => set.values[i] !== null && set.values[i] !== undefined).map((set) => set.label + ": " + format(set.values[i]));
       if (values.length) showTip(event, [at(xs[i], i), ...values]); else hideTip();
     });
-    plot.over.addEventListener("pointerleave", hideTip);
     return {
       show(from, to) {
         plot.setSize(size());
@@ -146,6 +154,13 @@ const blocks = (() => {
     ? svg("circle", { cx: 13, cy: 6, r: 3, fill: "none", stroke: color(set.ink), "stroke-width": 1.5 })
     : svg("line", { x1: 1, x2: 25, y1: 6, y2: 6, stroke: color(set.ink), "stroke-width": 2, "stroke-dasharray": set.dash.join(" ") || null })), set.label];
 
+  // ---------------------------------------------------------------- dark or light
+  /** A browser may refuse its storage to a page that was opened from disk. The choice then lasts for one page. */
+  function withStorage(use) {
+    try { use(localStorage); } catch (refused) { if (!(refused instanceof DOMException)) throw refused; }
+  }
+  const THEME = "ordeal-theme";
+  withStorage((storage) => { if (storage.getItem(THEME)) root.dataset.theme = storage.getItem(THEME); });
   /** Shows the button that changes between dark and light; pictures must be drawn again after that. */
   function theme(redraw) {
     const button = byId("theme");
@@ -153,10 +168,11 @@ const blocks = (() => {
     button.addEventListener("click", () => {
       const dark = root.dataset.theme ? root.dataset.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches;
       root.dataset.theme = dark ? "light" : "dark";
+      withStorage((storage) => storage.setItem(THEME, root.dataset.theme));
       redraw();
     });
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", redraw);
   }
 
-  return { root, el, svg, byId, color, count, plural, clip, span, showTip, hideTip, withTip, badge, pairs, table, command, commandParts, ifRawFiles, chart, legend, legendOf, sample, theme };
+  return { root, el, svg, byId, color, count, plural, clip, span, showTip, hideTip, onHover, withTip, badge, pairs, table, command, nextSteps, commandParts, ifRawFiles, chart, legend, legendOf, sample, theme };
 })();

@@ -7,8 +7,8 @@ const finding = (() => {
   /** The rows that violate a check. */
   function rows({ columns, rows, more }) {
     return el("div", { class: "offending scroll" },
-      el("table", {}, el("thead", {}, el("tr", {}, columns.map((name) => el("th", { scope: "col" }, name)))),
-        el("tbody", {}, rows.map((row) => el("tr", {}, row.map((cell) => el("td", {}, cell)))))),
+      el("table", { class: columns.length > 3 && "stacks" }, el("thead", {}, el("tr", {}, columns.map((name) => el("th", { scope: "col" }, name)))),
+        el("tbody", {}, rows.map((row) => el("tr", {}, row.map((cell, i) => el("td", { "data-head": columns[i] }, cell)))))),
       more ? el("p", { class: "hint" }, "and " + more + " more") : null);
   }
 

@@ -1,7 +1,8 @@
 "use strict";
 /** How the index and the page of a night show nights, bugs, runs and searches. `top` leads to the results directory, which has these `files`. */
 function listing(top, files) {
-  const { el, count, plural, clip, badge, table, pairs, ifRawFiles } = blocks;
+  const { el, count, plural, clip, badge, table, pairs, ifRawFiles, withTip } = blocks;
+  const MAX_BOUNDS = 3;
   const existing = new Set(files);
   const href = (file) => top + file.split("/").map(encodeURIComponent).join("/");
   /** Null if the file was deleted. */
@@ -49,7 +50,9 @@ function listing(top, files) {
       el("p", { class: "state" }, OUTCOMES[outcome][0] + " ", name, el("span", { class: "system" }, night.suite + (night.revision ? " at revision " + revision(night.revision) : ""))),
       el("h1", {}, headline(night)),
       el("p", { class: "summary" }, plural(runs, "run") + (runs ? ": " + verdicts((verdict) => sum(night, verdict)) : "") + ". "
-        + (!night.endedAt ? "The night is unfinished: it is still running, or was stopped." : night.exitCode ? `The job failed with exit code ${night.exitCode}.` : "The job passed.")));
+        + (!night.endedAt ? "The night is unfinished: it is still running, or was stopped. The same command resumes it." : night.exitCode ? `The job failed with exit code ${night.exitCode}.` : "The job passed.")),
+      night.bounds.length ? el("ul", { class: "remarks" }, night.bounds.slice(0, MAX_BOUNDS).map(({ kind, sentence }) => el("li", {}, `Bound (${kind}): ${sentence}`)),
+        night.bounds.length > MAX_BOUNDS ? el("li", {}, el("a", { href: nightHref(night.night) + "#bounds" }, "and " + plural(night.bounds.length - MAX_BOUNDS, "more bound"))) : null) : null);
   }
 
   // ---------------------------------------------------------------- bugs
@@ -66,7 +69,7 @@ function listing(top, files) {
       el("summary", {}, other.title + (other.runs ? ` (${plural(other.runs, "run")}) ` : " "), el("span", { class: "muted mono" }, other.id), other.state === first.state ? null : [" ", badge(other.state.toLowerCase())]),
       el("p", {}, other.sentence, " ", link(other.report, "report"), " ", issue(other.issue || "")), repeat(other));
     return el("div", { class: "bug" },
-      el("h3", {}, badge(first.state.toLowerCase()), link(first.report, first.title) || el("span", {}, first.title), el("span", { class: "muted mono" }, first.id),
+      el("h3", {}, badge(first.state.toLowerCase()), planted(first.plantedBug), link(first.report, first.title) || el("span", {}, first.title), el("span", { class: "muted mono" }, first.id),
         el("span", { class: "links" }, link(first.report?.replace("report.html", "finding.md"), "finding.md"))),
       first.sentence ? el("p", {}, clip(withoutTitle(first.sentence, first.title), 400)) : null,
       pairs([...facts, ["Issue", issue(first.issue || "")], ["Repeat it", repeat(first)], ["Related", others.length && others.map(otherViolation)]].filter(([, value]) => value)));
@@ -75,13 +78,28 @@ function listing(top, files) {
   // ---------------------------------------------------------------- runs and searches
   /** A run without a report has only its raw files. */
   const runLink = (name, text) => link(`runs/${name}/report.html`, text) || ifRawFiles(href(`runs/${name}/nodes/`), el("a", { href: href(`runs/${name}/`) }, text), text);
-  const runResult = (run) => [run.bug ? [el("span", { class: "badge plain" }, "planted: " + run.bug), " "] : [], el("span", { title: run.sentence }, run.verdict === "valid" ? run.sentence.split(":")[0] : run.sentence)].flat();
+  const remark = (text) => el("span", { class: "badge plain remark" }, text);
+  const planted = (bug) => (bug ? remark("planted: " + bug) : null);
+  /** Whether a run is the smaller copy of a violated run, which shrinking has recorded. */
+  const isShrunk = (name) => /^\d{8}-\d{6}-shrunk-/.test(name);
+  /** The sentence of a run, after all that qualifies it. Hovering over a badge, or over the short sentence of a valid run, gives the details. */
+  function runResult(name, run) {
+    const disturbances = Object.entries(run.disturbances || {});
+    const bounds = (run.bounds || []).filter((bound) => !disturbances.some(([, sentence]) => bound.sentence.startsWith(sentence.replace(/…$/, ""))));
+    return [
+      isShrunk(name) ? remark("shrunk copy") : null, planted(run.bug),
+      ...disturbances.map(([kind, sentence]) => withTip(el("span", { class: "badge undecided remark" }, "⚠ " + kind), [kind, sentence])),
+      ...bounds.map(({ kind, sentence }) => withTip(remark("bound: " + kind), [kind, sentence])),
+      run.excuses?.length ? withTip(remark("excused evidence"), ["excused evidence", ...run.excuses]) : null,
+      run.verdict === "valid" ? withTip(el("span", {}, run.sentence.split(":")[0]), [run.sentence]) : el("span", {}, run.sentence),
+    ];
+  }
   const faultsInEffect = ({ figures }) => (figures ? Object.values(figures.effective).reduce((a, b) => a + b, 0) + " of " + figures.strikes : "–");
   const searches = (some) => table(null, ["Written", "Verdict", "Search", "Result", "Tries"], some.map(({ page, head, bugs }) => [
     head.writtenAt.slice(0, 16).replace("T", " "), badge(head.verdict === "valid" && bugs.length ? "known" : head.verdict), link(page, head.name) || head.name,
-    el("div", {}, clip(head.sentence, 200), bugs.map((found) => el("div", {}, link(found.report, found.title) || found.title))),
+    el("div", {}, planted(head.plantedBug), clip(head.sentence, 200), bugs.map((found) => el("div", {}, link(found.report, found.title) || found.title))),
     count(Object.values(head.tries).reduce((a, b) => a + b, 0)),
   ]), ["time", "", "text", "result", "number"]);
 
-  return { link, nightHref, sight, stateOf, OUTCOMES, outcomeOf, headline, verdicts, banner, bug, runLink, runResult, faultsInEffect, searches };
+  return { MAX_BOUNDS, link, nightHref, sight, stateOf, OUTCOMES, outcomeOf, headline, verdicts, banner, bug, runLink, isShrunk, runResult, faultsInEffect, searches };
 }

@@ -1,7 +1,7 @@
 "use strict";
 (() => {
   const { root, el, byId, count, plural, span, badge, table, command } = blocks;
-  const { night, groups, details, runs, searches, files, previous, next } = JSON.parse(byId("data").textContent);
+  const { night, groups, details, plantedBugs, runs, searches, files, previous, next } = JSON.parse(byId("data").textContent);
   const list = listing("../../", files);
   const EFFECTIVE = "effective ", DOUBTS = "inconclusive results";
   const hint = (text) => el("p", { class: "hint" }, text);
@@ -16,12 +16,13 @@
 
   // ---------------------------------------------------------------- what broke, since when, and how to repeat it
   function drawBug(group) {
-    const violations = group.map((seen) => ({ ...seen, ...details[seen.id] })).sort((a, b) => (b.state === "NEW") - (a.state === "NEW"));
+    const violations = group.map((seen) => ({ ...seen, ...details[seen.id], plantedBug: plantedBugs[seen.id] })).sort((a, b) => Number(b.state === "NEW") - Number(a.state === "NEW"));
     const { since, goneOn, lastWithout, campaign, runs: tonight, state, failsJob } = violations[0];
     const seen = tonight ? ["seen in " + plural(tonight, "run"), ...(campaign ? [" of the campaign ", campaignLink(campaign)] : [])]
       : [state === "GONE" ? "no longer seen" : "not seen, but not yet known to be fixed"];
     return list.bug(violations, [
       [state === "GONE" ? "First seen" : state === "BACK" ? "Back since" : "Since", since && [el("b", {}, list.sight(since)), lastWithout ? "; not seen at " + list.sight(lastWithout) : ""]],
+      ["Gone since", state === "GONE" && el("b", {}, list.sight(night))],
       ["Was gone", goneOn && "at " + list.sight(goneOn)],
       ["This night", [...seen, failsJob && state === "KNOWN" ? "; it fails the job until it is fixed, or until you add its id under \"known\" in the suite file" : ""]],
     ]);
@@ -51,7 +52,7 @@
   function showDoubts() {
     const open = night.campaigns.flatMap(doubts), warnings = night.warnings.map((warning) => el("p", { class: "warning" }, "⚠ " + warning));
     if (open.length || warnings.length) section({ id: "undecided" }, open.length ? "Undecided, and why" : "Warnings", open, warnings);
-    if (night.bounds.length) section({ id: "bounds" }, "Bounds", el("ul", {}, night.bounds.map(({ kind, sentence }) => el("li", {}, `${kind}: ${sentence}`))));
+    if (night.bounds.length > list.MAX_BOUNDS) section({ id: "bounds" }, "Bounds", el("ul", {}, night.bounds.map(({ kind, sentence }) => el("li", {}, `${kind}: ${sentence}`))));
     if (night.notes.length) section({ id: "notes" }, "Notes", el("ul", {}, night.notes.map((note) => el("li", {}, note))));
   }
 
@@ -70,8 +71,8 @@
     }), ["text", "result", "text", "time", "number"]));
   }
   function records(someRuns, someSearches) {
-    const rows = [...someRuns].sort((a, b) => (a.summary.verdict === "valid") - (b.summary.verdict === "valid")).map(({ name, summary: run }) => [
-      [list.runLink(name, "seed " + run.seed), name.includes("-shrunk-") ? el("div", { class: "muted" }, "shrunk") : null], badge(run.verdict), list.runResult(run), `${run.system}, ${run.workload}`, run.faults.join(", ") || "none", list.faultsInEffect(run),
+    const rows = [...someRuns].sort((a, b) => Number(a.summary.verdict === "valid") - Number(b.summary.verdict === "valid")).map(({ name, summary: run }) => [
+      list.runLink(name, "seed " + run.seed), badge(run.verdict), list.runResult(name, run), `${run.system}, ${run.workload}`, run.faults.join(", ") || "none", list.faultsInEffect(run),
     ]);
     return [
       someSearches.length ? list.searches(someSearches) : null,

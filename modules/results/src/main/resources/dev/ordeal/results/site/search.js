@@ -11,6 +11,11 @@
   const link = (file, text) => el("a", { href: file.split("/").map(encodeURIComponent).join("/") }, text);
   const section = (id, heading, ...parts) => document.querySelector("main").append(el("section", { id }, el("h2", {}, heading), el("div", { class: "body" }, ...parts)));
 
+  // The bounds of a valid search qualify its verdict, so they are in the banner.
+  const isBound = (row) => head.verdict === "valid" && row.startsWith("Bound (");
+  const remarks = [head.plantedBug && `The bug "${head.plantedBug}" was planted in the nodes of this search: a violation is expected.`, ...rows.filter(isBound)].filter(Boolean);
+  if (remarks.length) document.querySelector(".banner").append(el("ul", { class: "remarks" }, remarks.map((remark) => el("li", {}, remark))));
+  document.querySelector(".banner").after(blocks.nextSteps(head.nextSteps));
   byId("tiles").append(...[["Tries", total], ...Object.entries(head.tries), ["Behaviours", curve.at(-1)]].map(([name, n]) => el("div", {}, el("dt", {}, name), el("dd", {}, count(n)))));
   if (!head.ended) byId("tiles").after(el("p", { class: "notice" }, `The search had not ended at ${head.writtenAt.replace("T", " ")}. Reload the page to see more.`));
 
@@ -21,6 +26,7 @@
       el("h3", {}, badge(bug.known ? "known" : "violated"), card && el("b", {}, card.system), el("span", { class: "mono" }, bug.id), "first in try " + bug.index,
         card && link("../../" + bug.report.replace(/[^/]*$/, "finding.md"), "for a bug tracker")),
       el("p", { class: "sentence" }, bug.report ? link("../../" + bug.report, sentence) : sentence),
+      blocks.nextSteps(bug.nextSteps),
       card ? [card.table && finding.rows(card.table), finding.cause(card.cause), card.requests && finding.requests(card.requests)]
         : bug.brief ? el("pre", {}, bug.brief) : el("p", {}, bug.sentence),
       bug.report ? null : hint(bug.known ? "It was known, so this search made no report of it." : "Its record is not kept here."));
@@ -30,7 +36,7 @@
     const drawn = drawBug(first);
     if (others.length) {
       drawn.append(el("p", {}, el("b", {}, `The same bug in ${plural(others.length, "more pair")}, which damage${others.length > 1 ? "" : "s"} ${first.card.damage} too:`)),
-        el("ul", {}, others.map((bug) => el("li", {}, el("span", { class: "mono" }, bug.id), " ", link("../../" + bug.report, bug.card.sentence)))));
+        el("ul", {}, others.map((bug) => el("li", {}, el("span", { class: "mono" }, bug.id), " ", link("../../" + bug.report, bug.card.sentence), blocks.nextSteps(bug.nextSteps)))));
     }
     return drawn;
   }
@@ -51,7 +57,9 @@
     return el("details", {}, el("summary", {}, `${kind}: ${plural(sum(groups.flatMap((group) => Object.values(group.states))), "experiment")}`),
       table(null, ["Pair or fault", "Experiments", "Why not comparable"], groups.map((group) => [group.subject, states(group), group.reasons.join("; ")])));
   }
-  if (rows.length) section("experiments", "What was tested", el("ul", {}, rows.map((row) => el("li", {}, row))), distinct(experiments.map((group) => group.kind)).map(drawExperiments));
+  if (rows.length) section("experiments", "What was tested", el("ul", {}, rows.filter((row) => !isBound(row)).map((row) => el("li", {}, row))), distinct(experiments.map((group) => group.kind)).map(drawExperiments));
+  const excused = Object.values(tested.excused);
+  if (excused.length) section("excused", "Evidence that was excused", el("ul", {}, excused.map((quote) => el("li", {}, quote))));
   if (doubts.length) {
     section("doubts", "Tries without a verdict", table(null, ["Tries", "Why", "The first"], doubts.map((doubt) => [count(doubt.tries), doubt.sentence, blocks.ifRawFiles("", link(doubt.plan, "plan"), doubt.plan)]), ["number", "", "time"]));
   }
@@ -84,7 +92,7 @@
     section("grid", "Services and faults", hint("How often each fault was tried. ✕: it was part of a violated try, which may have had other faults too; – does not apply."), matrix(grid, "Service", (one) => one.service),
       withEvents.map((service) => el("details", {}, el("summary", {}, service + ", event by event"), matrix(grid.filter((one) => one.service === service), "Event", (one) => one.event || "at any moment"))));
   }
-  section("bounds", "Bounds", el("ul", {}, bounds.map((sentence) => el("li", {}, sentence))));
+  section("bounds", "How far it went", el("ul", {}, bounds.map((sentence) => el("li", {}, sentence))));
 
   const stage = el("div", { class: "stage chart" });
   section("curve", "Behaviours by try", hint("While the curve rises, more tries show more."), stage);

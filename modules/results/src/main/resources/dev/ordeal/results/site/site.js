@@ -7,14 +7,17 @@
   const DAY = 86400e3;
 
   const runs = site.runs.map(({ name, summary }) => {
-    const f = summary.figures;
+    const f = summary.figures, cluster = summary.cluster === "jvm" ? "one-jvm" : summary.cluster;
     return {
-      ...summary, cluster: summary.cluster === "jvm" ? "one-jvm" : summary.cluster, name, figures: f, at: Date.parse(summary.startedAt) || 0,
+      ...summary, cluster, name, figures: f, at: Date.parse(summary.startedAt) || 0,
       // The time where the run was, not where the reader is.
       day: summary.startedAt.slice(0, 10), time: summary.startedAt.slice(11, 16),
       fault: summary.faults.join(", ") || "no faults",
       unknownShare: f && f.operations ? f.unknown / f.operations : null,
-      text: [name, summary.sentence, summary.violated.join(" "), "seed " + summary.seed, summary.bug || ""].join("\n").toLowerCase(),
+      text: [
+        name, summary.verdict, summary.system, summary.workload, cluster, ...summary.faults, "seed " + summary.seed, summary.sentence, ...summary.violated,
+        summary.bug ? "planted " + summary.bug : "", ...Object.keys(summary.disturbances || {}), ...(summary.bounds || []).map((bound) => "bound " + bound.kind),
+      ].join("\n"),
     };
   });
   const latest = Math.max(0, ...runs.map((run) => run.at));
@@ -29,27 +32,39 @@
     { name: "cluster", label: "Cluster", options: distinct(runs.map((run) => run.cluster)), accepts: (run, value) => run.cluster === value },
     { name: "days", label: "Period", options: [["1", "last day"], ["7", "last 7 days"], ["30", "last 30 days"]], accepts: (run, value) => run.at > latest - value * DAY },
     { name: "day", options: [], accepts: (run, value) => run.day === value },
-    { name: "text", label: "Search", accepts: (run, value) => value.toLowerCase().split(/\s+/).every((word) => run.text.includes(word)) },
+    { name: "text", label: "Search", accepts: (run) => hasWords(run.text) },
   ];
   const chosen = new Map();
+  let hasWords = matchWords("");
   function readAddress() {
     chosen.clear();
-    const address = new URLSearchParams(location.hash.slice(1));
-    for (const filter of FILTERS) if (address.get(filter.name)) chosen.set(filter.name, address.get(filter.name));
+    const state = address.read();
+    for (const filter of FILTERS) if (state.get(filter.name)) chosen.set(filter.name, state.get(filter.name));
+    shown = Number(state.get("shown")) || STEP;
+    order = { column: COLUMNS.find((column) => column.head === state.get("sort")) || COLUMNS[0], down: state.get("order") !== "up" };
+  }
+  /** Shows the runs again after a change by the reader. */
+  function change() {
+    const sort = order.column === COLUMNS[0] ? "" : order.column.head;
+    address.write({ ...Object.fromEntries(chosen), sort, order: order.down ? "" : "up", shown: shown > STEP ? String(shown) : "" });
+    show();
   }
   function choose(changes) {
     for (const [name, value] of Object.entries(changes)) { if (value) chosen.set(name, value); else chosen.delete(name); }
-    history.replaceState(null, "", "#" + new URLSearchParams([...chosen]));
-    show();
+    shown = STEP;
+    change();
   }
-  const matching = () => runs.filter((run) => FILTERS.every((filter) => !chosen.has(filter.name) || filter.accepts(run, chosen.get(filter.name))));
+  function matching() {
+    hasWords = matchWords(chosen.get("text") || "");
+    return runs.filter((run) => FILTERS.every((filter) => !chosen.has(filter.name) || filter.accepts(run, chosen.get(filter.name))));
+  }
 
   const form = byId("filters");
   const inputs = new Map();
   for (const { name, label, options } of FILTERS.filter((filter) => filter.label)) {
     const input = options
       ? el("select", { id: "by-" + name }, el("option", { value: "" }, "all"), options.map((option) => (Array.isArray(option) ? el("option", { value: option[0] }, option[1]) : el("option", {}, option))))
-      : el("input", { id: "by-" + name, type: "search", placeholder: "seed, check, word…" });
+      : el("input", { id: "by-" + name, type: "search", placeholder: "docker, kill, seed 5…" });
     input.addEventListener("input", () => choose({ [name]: input.value.trim() }));
     inputs.set(name, input);
     form.append(el("label", { for: "by-" + name }, label, input));
@@ -68,7 +83,7 @@
   const COLUMNS = [
     { head: "Started", by: (run) => run.at, cell: (run) => twoLines(list.runLink(run.name, run.day ? run.day + " " + run.time : "unknown"), "seed " + run.seed), kind: "time" },
     { head: "Verdict", by: (run) => run.verdict, cell: (run) => badge(run.verdict) },
-    { head: "Result", by: (run) => run.sentence, cell: list.runResult, kind: "result" },
+    { head: "Result", by: (run) => run.sentence, cell: (run) => list.runResult(run.name, run), kind: "result" },
     { head: "Tested", by: tested, cell: (run) => twoLines(tested(run), run.cluster + ", " + plural(run.nodes, "node")), kind: "text" },
     { head: "Faults", by: (run) => run.fault, cell: (run) => twoLines(run.fault, run.figures?.strikes ? list.faultsInEffect(run) + " in effect" : ""), kind: "text" },
     { head: "Operations", by: (run) => run.figures?.operations ?? -1, cell: (run) => measured(run, "operations", count), kind: "number" },
@@ -83,13 +98,13 @@
     const button = el("button", { type: "button", class: "sort" }, column.head);
     button.addEventListener("click", () => {
       order = { column, down: order.column === column ? !order.down : column.kind === "number" || column.kind === "time" };
-      show();
+      change();
     });
     return el("th", { scope: "col", class: column.kind }, button);
   });
   const body = el("tbody");
   const more = el("button", { type: "button" });
-  more.addEventListener("click", () => { shown *= 4; show(false); });
+  more.addEventListener("click", () => { shown *= 4; change(); });
   byId("runs").querySelector(".body").append(el("div", { class: "scroll" }, el("table", { class: "runs" }, el("thead", {}, el("tr", {}, heads)), body)), more);
   function showRuns(found) {
     const { column, down } = order;
@@ -128,15 +143,19 @@
       return {
         ...bug, since: bug.trail.since || bug.first, ...seen?.details, id, state, smallest: seen?.details?.smallest || bug, title: seen?.details ? seen.title : site.titles[id],
         place: seen ? place : mentions.length, group: seen?.group || id, issue: seen?.issue,
+        plantedBug: runs.find((run) => `runs/${run.name}/report.html` === (seen?.details?.report || bug.report))?.bug,
       };
     }).sort((a, b) => a.place - b.place);
     const draw = (some) => [...group(some, (bug) => bug.group).values()].map((violations) => {
-      const { since, goneOn, first, last, runs: runCount, nights, campaign, smallest } = violations[0], { story, repeats } = smallest;
+      const { id, title, gone, since, goneOn, first, last, runs: runCount, nights, campaign, smallest } = violations[0], { story, repeats } = smallest;
       const total = `; seen in ${plural(runCount, "run")} on ${plural(nights, "night")}, last on ${last.night} by the campaign ${campaign}`;
       const isBack = since.night !== first.night;
+      const wentOn = site.nights.findLast((night) => night.signatures.some((seen) => seen.id === id && seen.state === "GONE"));
       return list.bug(violations, [
+        ["Gone since", gone && el("b", {}, wentOn ? list.sight(wentOn) : "a night after " + last.night)],
         ["Back since", isBack && [el("b", {}, list.sight(since)), goneOn ? "; it was gone at " + list.sight(goneOn) : ""]],
         isBack ? ["First seen", list.sight(first) + total] : ["Since", [el("b", {}, list.sight(since)), total]],
+        ["Its id is from", title !== site.titles[id] && site.titles[id]],
         ["Smallest run", story.length && el("details", { class: "story" }, el("summary", {}, "What happens in it" + (repeats ? ` (${repeats})` : "")),
           el("pre", {}, [...story, "", smallest.command].join("\n")), list.link(smallest.report, "its report"))],
       ]);
@@ -158,15 +177,15 @@
   function showMatrix(found) {
     const days = distinct(found.map((run) => run.day)).slice(-7);
     const recent = found.filter((run) => days.includes(run.day));
-    const faults = [...group(recent, (run) => (run.faults.length ? run.faults : ["none"])).keys()].sort((a, b) => (b === "none") - (a === "none") || (a < b ? -1 : 1));
+    const faults = [...group(recent, (run) => (run.faults.length ? run.faults : ["none"])).keys()].sort((a, b) => Number(b === "none") - Number(a === "none") || (a < b ? -1 : 1));
     const rows = [...group(recent, (run) => run.system + "\n" + run.workload)].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, ofRow]) => {
       const cells = group(ofRow, (run) => (run.faults.length ? run.faults : ["none"]));
       return [ofRow[0].system, ofRow[0].workload, ...faults.map((fault) => cell(cells.get(fault), fault, days))];
     });
     byId("matrix").hidden = !rows.length;
-    byId("matrix").querySelector(".body").replaceChildren(el("div", { class: "scroll" }, el("table", { class: "matrix" },
+    byId("matrix").querySelector(".body").replaceChildren(el("div", { class: "scroll" }, el("table", { class: "matrix stacks" },
       el("thead", {}, el("tr", {}, ["System", "Workload", ...faults].map((head) => el("th", { scope: "col" }, head)))),
-      el("tbody", {}, rows.map((row) => el("tr", {}, row.map((one) => el("td", {}, one))))))));
+      el("tbody", {}, rows.map((row) => el("tr", {}, row.map((one, i) => el("td", { "data-head": faults[i - 2] }, one))))))));
   }
   function cell(runsOfCell, fault, days) {
     if (!runsOfCell) return null;
@@ -224,16 +243,15 @@
   if (site.nights.length || site.signatures.length) showBugs();
   if (site.searches.length) fill("searches", list.searches(site.searches));
   document.querySelector("header").append(...site.notes.map((note) => el("p", { class: "notice" }, note)));
-  function show(fromTheTop = true) {
-    if (fromTheTop) shown = STEP;
+  function show() {
     for (const [name, input] of inputs) if (document.activeElement !== input) input.value = chosen.get(name) || "";
-    const found = matching();
+    const found = matching(), originals = found.filter((run) => !list.isShrunk(run.name)), copies = found.length - originals.length;
     clear.hidden = !chosen.size;
-    matched.textContent = (chosen.size ? count(found.length) + " of " : "") + plural(runs.length, "run") + (chosen.has("day") ? " · " + chosen.get("day") : "");
+    matched.textContent = (chosen.size ? count(found.length) + " of " : "") + plural(runs.length, "run") + (copies ? `, ${plural(copies, "shrunk copy", "shrunk copies")} among them` : "") + (chosen.has("day") ? " · " + chosen.get("day") : "");
     showRuns(found);
-    showMatrix(found);
+    showMatrix(originals);
   }
-  addEventListener("hashchange", () => { readAddress(); show(); });
+  address.follow(() => { readAddress(); show(); });
   readAddress();
   show();
   showTrends();

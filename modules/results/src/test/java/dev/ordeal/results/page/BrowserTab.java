@@ -23,7 +23,7 @@ public final class BrowserTab implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String LISTENING = "DevTools listening on ";
     private static final Map<String, Integer> KEY_CODES =
-            Map.of("Tab", 9, "Escape", 27, "ArrowDown", 40, " ", 32);
+            Map.of("Tab", 9, "Enter", 13, "Escape", 27, "ArrowDown", 40, " ", 32);
 
     private final Process process;
     private final WebSocket socket;
@@ -82,6 +82,8 @@ public final class BrowserTab implements AutoCloseable {
         call(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
+        // Otherwise an address that differs only after its # would not load the page again.
+        call("Page.navigate", Map.of("url", "about:blank"));
         call("Page.navigate", Map.of("url", page.toString()));
         evaluate(
                 "document.readyState === 'complete' || new Promise((done) => addEventListener('load', () => done(true)))");
@@ -168,13 +170,7 @@ public final class BrowserTab implements AutoCloseable {
 
     /// Presses the mouse and releases it, at pixels from the top left corner of an element.
     public void drag(String selector, double fromX, double toX, double y) throws Exception {
-        evaluate(
-                "document.querySelector(`%s`).scrollIntoView({block: 'center'})"
-                        .formatted(selector));
-        JsonNode box =
-                evaluate(
-                        "document.querySelector(`%s`).getBoundingClientRect().toJSON()"
-                                .formatted(selector));
+        JsonNode box = scrollTo(selector);
         for (String type : List.of("mousePressed", "mouseMoved", "mouseReleased")) {
             double x = box.path("x").asDouble() + (type.equals("mousePressed") ? fromX : toX);
             call(
@@ -191,6 +187,40 @@ public final class BrowserTab implements AutoCloseable {
                             "clickCount",
                             1));
         }
+    }
+
+    /// Touches the middle of an element with a finger.
+    public void tap(String selector) throws Exception {
+        JsonNode box = scrollTo(selector);
+        Map<String, Double> finger =
+                Map.of(
+                        "x", box.path("x").asDouble() + box.path("width").asDouble() / 2,
+                        "y", box.path("y").asDouble() + box.path("height").asDouble() / 2);
+        call(
+                "Input.dispatchTouchEvent",
+                Map.of("type", "touchStart", "touchPoints", List.of(finger)));
+        call("Input.dispatchTouchEvent", Map.of("type", "touchEnd", "touchPoints", List.of()));
+    }
+
+    /// Scrolls an element to the middle of the window, and returns its box.
+    private JsonNode scrollTo(String selector) throws Exception {
+        evaluate(
+                "document.querySelector(`%s`).scrollIntoView({block: 'center'})"
+                        .formatted(selector));
+        return evaluate(
+                "document.querySelector(`%s`).getBoundingClientRect().toJSON()"
+                        .formatted(selector));
+    }
+
+    /// Types a text into the element that has the focus.
+    public void type(String text) throws Exception {
+        call("Input.insertText", Map.of("text", text));
+    }
+
+    /// Returns the text of each table or picture that is wider than its box.
+    public JsonNode findCutOff() throws Exception {
+        return evaluate(
+                "[...document.querySelectorAll('.scroll')].filter((box) => box.scrollWidth > box.clientWidth + 1).map((box) => box.textContent.slice(0, 80))");
     }
 
     /// Presses keys: characters, or names such as `Tab`.

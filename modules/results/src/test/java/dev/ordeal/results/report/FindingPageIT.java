@@ -37,7 +37,9 @@ final class FindingPageIT {
                                 true,
                                 "violated",
                                 "try 1: " + row,
-                                Map.of("violated", 1)),
+                                Map.of("violated", 1),
+                                null,
+                                List.of()),
                         List.of(
                                 new SearchPage.Bug(
                                         "0123456789",
@@ -46,7 +48,8 @@ final class FindingPageIT {
                                         1,
                                         false,
                                         "runs/r/report.html",
-                                        "the terminal")),
+                                        "the terminal",
+                                        List.of())),
                         List.of(),
                         SearchPage.Tested.NONE,
                         Stream.of("call SELECT", "call INSERT", "call COMMIT")

@@ -168,7 +168,7 @@ public final class LoggedRun {
                         List.of(),
                         new Judgement(
                                 List.of(new Judge().check(check, record, Bounds.defaults()))));
-        Reports.write(directory, facts, run);
+        Reports.write(directory, facts, run, Guidance.NONE);
         return run;
     }
 

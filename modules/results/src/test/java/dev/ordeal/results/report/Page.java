@@ -11,6 +11,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.results.report.html.HtmlReport;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,6 +38,15 @@ public record Page(String html, History history, Judgement judgement) {
             }
         }
         throw new AssertionError("no data in the page");
+    }
+
+    /// Lists the indexes of the operations that the page opens with.
+    public List<Integer> listOperations() throws IOException {
+        List<Integer> indexes = new ArrayList<>();
+        for (JsonNode difference : data().path("operations").path("index")) {
+            indexes.add((indexes.isEmpty() ? 0 : indexes.getLast()) + difference.asInt());
+        }
+        return indexes;
     }
 
     /// The page for readers without scripts.

@@ -88,7 +88,8 @@ final class ReportPageIT {
             assertThat(timeline).contains(">" + node.node() + "</text>");
             for (NodeEvent event : node.events()) {
                 if (event instanceof NodeEvent.Role role && role.role().equals("leader")) {
-                    assertThat(timeline).contains(">leader, term " + role.term() + "</text>");
+                    assertThat(timeline)
+                            .containsPattern(">(leader, )?term " + role.term() + "</text>");
                 }
             }
         }
@@ -99,7 +100,7 @@ final class ReportPageIT {
     void aSectionOfAnotherJarIsDrawn() throws Exception {
         String section =
                 section(open(ReportSectionTest.page(folder, ReadsPerNode.class)), "reads-per-node");
-        assertThat(section).containsPattern("<td>n1</td><td>\\d+</td>");
+        assertThat(section).containsPattern(">n1</td><td[^>]*>\\d+</td>");
     }
 
     /// A section with an error in its script.

@@ -77,7 +77,8 @@ final class SamplePages {
                         directory.facts(),
                         history,
                         SampleRun.nodes(directory),
-                        judgement));
+                        judgement),
+                Guidance.NONE);
         Files.copy(
                 directory.report(),
                 folder.resolve(name + ".html"),

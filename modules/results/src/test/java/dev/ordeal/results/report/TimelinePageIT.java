@@ -8,6 +8,7 @@ import dev.ordeal.results.report.html.HtmlReport;
 import dev.ordeal.results.report.nodes.MessageDiagramTest;
 import dev.ordeal.results.report.nodes.TimelineRowsTest;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,29 +114,72 @@ final class TimelinePageIT {
 
     @ParameterizedTest
     @ValueSource(ints = {1400, 390})
-    void theKeyboardMovesThroughTheOperations(int width, @TempDir Path folder) throws Exception {
+    void theKeyboardChoosesAnOperationAndEscapeShowsTheWholeRun(int width, @TempDir Path folder)
+            throws Exception {
         BrowserTab tab = open(folder, width);
         tab.click("#only-evidence");
-        tab.press("Tab", "Tab", "ArrowDown");
+        tab.press("Tab", "Tab", "Enter");
+        tab.await("page.choice.operation");
         assertThat(tab.texts(ROWS))
                 .containsExactly("#0 begins: write x = v1", "#0 ends: ok", MARKUP);
-        tab.press("ArrowDown");
-        assertThat(tab.texts(ROWS)).contains("set x v2").doesNotContain("#0 ends: ok");
         tab.press("Escape");
         assertThat(tab.texts(ROWS)).contains("idle", "#0 ends: ok");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1400, 390})
-    void anOperationIsFoundByItsWordsWithTheNearestLogLines(int width, @TempDir Path folder)
+    void aSearchFindsWholeWordsAndListsBothEndsOfAnOperation(int width, @TempDir Path folder)
             throws Exception {
         BrowserTab tab = open(folder, width);
-        tab.click("#history");
-        tab.press("u", "n", "k");
-        assertThat(tab.texts("#by-operation optgroup option"))
-                .containsExactly("#3 write y = v3 (unknown)");
-        assertThat(tab.texts(".chosen").getFirst()).contains("through n1", "no answer within 1 s");
+        tab.click("#find");
+        tab.type("y unk");
+        assertThat(tab.texts(ROWS)).isEmpty();
+        tab.type("nown");
+        assertThat(tab.texts(ROWS))
+                .containsExactly(
+                        "#3 begins: write y = v3", "#3 ends: unknown: no answer within 1 s");
+
+        tab.press("Enter");
+        tab.await("page.choice.operation");
+        assertThat(tab.texts(".chosen").getFirst())
+                .contains("through n1", ", ended ", "no answer within 1 s");
         assertThat(tab.texts(ROWS)).contains(MARKUP);
+
+        tab.evaluate("history.back()");
+        tab.await("document.querySelector('#find').value === 'y unknown'");
+    }
+
+    @Test
+    void aClickOnAStrikeZoomsToItAndTheAddressKeepsTheView(@TempDir Path folder) throws Exception {
+        BrowserTab tab = open(folder, 1400);
+        List<String> wholeRun = tab.texts(".range");
+        tab.click("#faults .zooms rect");
+        tab.press("/");
+        tab.type("write");
+        List<String> zoomed = tab.texts(".range, #found, .trace .row");
+        assertThat(zoomed).doesNotContainAnyElementsOf(wholeRun);
+        assertThat(zoomed.get(1)).contains("match in this time; ", " in the whole run");
+
+        tab.click("#timeline a[href='#trace']");
+        tab.open(URI.create(tab.evaluate("location.href").asText()), 1400);
+
+        assertThat(tab.texts(".range, #found, .trace .row")).isEqualTo(zoomed);
+    }
+
+    @Test
+    void aTapShowsWhatHoveringDoes(@TempDir Path folder) throws Exception {
+        BrowserTab tab = open(folder, 390);
+        assertThat(tab.texts("#faults svg text"))
+                .filteredOn(text -> text.endsWith(" s"))
+                .hasSizeGreaterThan(1);
+
+        tab.tap("#faults .zooms rect");
+
+        assertThat(tab.texts("#tip:not([hidden]) b"))
+                .singleElement()
+                .asString()
+                .contains("partition leader");
+        assertThat(tab.findCutOff()).isEmpty();
     }
 
     @Test
@@ -154,7 +198,8 @@ final class TimelinePageIT {
                 .contains(
                         "\"text\":\"copy x v2\"",
                         " of 100,000 messages, those furthest",
-                        " of 1,000 log lines");
+                        " of 1,000 log lines",
+                        "log lines are only in nodes/n1/node.log");
     }
 
     @Test

@@ -240,7 +240,7 @@ public final class TracedRun {
                                                 otherFindings.stream())
                                         .toList()));
         directory.write(facts);
-        Reports.write(directory, facts, run);
+        Reports.write(directory, facts, run, Guidance.NONE);
         return run;
     }
 }

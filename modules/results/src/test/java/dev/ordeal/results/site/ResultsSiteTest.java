@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -59,6 +60,7 @@ final class ResultsSiteTest {
                         summary.violated(),
                         List.of(),
                         List.of(),
+                        Map.of(),
                         summary.figures()));
         assertThat(update().getFirst().summary().seed()).isEqualTo(Long.MIN_VALUE + 1);
         assertThat(update().getFirst().summary().seed()).isEqualTo(Long.MIN_VALUE + 1);

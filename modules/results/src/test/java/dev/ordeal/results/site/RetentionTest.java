@@ -6,6 +6,7 @@ import dev.ordeal.results.report.files.RunSummary;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,7 @@ final class RetentionTest {
                 name,
                 new RunSummary(
                         startedAt, "", "", "", 3, List.of(), 1, null, verdict, "", List.of(),
-                        List.of(), List.of(), null));
+                        List.of(), List.of(), Map.of(), null));
     }
 
     private static List<String> deleted(Retention retention, String... needed) {

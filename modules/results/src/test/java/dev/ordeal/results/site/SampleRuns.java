@@ -80,6 +80,7 @@ final class SampleRuns {
                         verdict.equals("violated") ? List.of("linearizable register") : List.of(),
                         List.of(),
                         List.of(),
+                        Map.of(),
                         figures));
     }
 

@@ -2,19 +2,23 @@ package dev.ordeal.results.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.events.HttpOutcomes;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Sightings.Sight;
 import dev.ordeal.results.page.Browser;
 import dev.ordeal.results.page.BrowserTab;
+import dev.ordeal.results.report.NextStep;
 import dev.ordeal.results.report.files.RunSummary;
 import dev.ordeal.results.report.summary.StatusCounts;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +86,48 @@ final class SitePageIT {
     }
 
     @Test
+    void theListOfRunsIsSearchedByWholeWordsAndKeepsItsStateAndTheme() throws Exception {
+        for (int i = 0; i < 120; i++) {
+            SampleRuns.write(results, i);
+        }
+        ResultsSite site = new ResultsSite(results);
+        List<RunSummary> runs = site.refresh(Set.of()).stream().map(Run::summary).toList();
+        RunSummary some = runs.get(114);
+        Map<String, Predicate<RunSummary>> queries =
+                Map.of(
+                        "seed " + some.seed(),
+                        run -> run.seed() == some.seed(),
+                        "sim",
+                        run -> run.cluster().equals("sim"),
+                        "undecided",
+                        run -> run.verdict().equals("undecided"),
+                        "etcd kill",
+                        run -> run.system().equals("etcd") && run.faults().contains("kill"));
+
+        try (BrowserTab tab = browser.tab(results.resolve("profile"))) {
+            for (Map.Entry<String, Predicate<RunSummary>> query : queries.entrySet()) {
+                tab.open(site.page(), 1400);
+                tab.click("#by-text");
+                tab.type(query.getKey());
+                tab.evaluate("document.querySelector('.skip').click()");
+                long expected = runs.stream().filter(query.getValue()).count();
+                assertThat(expected).as(query.getKey()).isPositive();
+                assertThat(tab.texts(".matched")).containsExactly(expected + " of 120 runs");
+            }
+
+            tab.open(site.page(), 1400);
+            tab.click("#runs .body > button");
+            tab.click("th:nth-child(2) button");
+            tab.click("#theme");
+            List<String> rows = tab.texts(".runs tbody tr");
+            JsonNode theme = tab.evaluate("document.documentElement.dataset.theme");
+            tab.open(URI.create(tab.evaluate("location.href").asText()), 1400);
+            assertThat(tab.texts(".runs tbody tr")).hasSize(100).isEqualTo(rows);
+            assertThat(tab.evaluate("document.documentElement.dataset.theme")).isEqualTo(theme);
+        }
+    }
+
+    @Test
     void aSearchHasAPageThatItsNightLinksTo() throws Exception {
         Path search = results.resolve("searches/shop-1");
         Files.createFile(
@@ -93,7 +139,9 @@ final class SitePageIT {
                                 true,
                                 "violated",
                                 "<img src=x>",
-                                Map.of("valid", 67, "violated", 1)),
+                                Map.of("valid", 67, "violated", 1),
+                                "lost-lock",
+                                List.of(new NextStep("to resume", "ordeal explore --resume"))),
                         List.of(
                                 new SearchPage.Bug(
                                         "0123456789",
@@ -102,7 +150,11 @@ final class SitePageIT {
                                         67,
                                         false,
                                         "runs/r+1/report.html",
-                                        "")),
+                                        "",
+                                        List.of(
+                                                new NextStep(
+                                                        "to repeat it",
+                                                        "ordeal replay plan.json")))),
                         List.of(),
                         new SearchPage.Tested(
                                 68,
@@ -115,7 +167,8 @@ final class SitePageIT {
                                                 Map.of(
                                                         HttpOutcomes.Period.WITHOUT_FAULT,
                                                         Map.of("403", 63)))),
-                                Map.of("HTTP 403", "63 operations got HTTP 403")),
+                                Map.of("HTTP 403", "63 operations got HTTP 403"),
+                                Map.of("disk", "db ended while its disk failed")),
                         List.of(
                                 new SearchPage.Cell("api", "call COMMIT", "kill", 3, 0),
                                 new SearchPage.Cell("db", "", "power", 0, 0)),
@@ -161,6 +214,14 @@ final class SitePageIT {
                         .containsExactly("sold twice");
                 assertThat(tab.texts("#checks td"))
                         .containsExactly("sales", "68 tries", "1 try", "a refund", "never", "–");
+                assertThat(tab.texts(".remarks li"))
+                        .singleElement()
+                        .asString()
+                        .contains("lost-lock");
+                assertThat(tab.texts(".next pre"))
+                        .containsExactly("ordeal explore --resume", "ordeal replay plan.json");
+                assertThat(tab.texts("#excused li"))
+                        .containsExactly("db ended while its disk failed");
                 assertThat(tab.texts("#statuses td")).containsExactly("buy", "63 × 403");
                 assertThat(tab.texts("#statuses .notice"))
                         .singleElement()
@@ -287,6 +348,7 @@ final class SitePageIT {
                         List.of(odd),
                         List.of(),
                         List.of(),
+                        Map.of("incident", odd),
                         null));
         assertThat(open("")).contains("&lt;img src=x").doesNotContain("<img");
     }

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.Secrets;
+import dev.ordeal.results.report.NextStep;
 import dev.ordeal.search.Search;
 import dev.ordeal.search.application.Measurements;
 import dev.ordeal.search.experiment.Account;
@@ -122,6 +123,7 @@ public final class Exploration {
         }
         plans = new GuidedPlans(this.space, keptSurveys);
         page = SearchPageWriter.resuming(journal.directory(), results);
+        page.namePlantedBug(space.base().bug());
         if (Files.exists(journal.initialCorpus())) {
             listener.note(
                     corpus.map(stored -> stored.addPlansTo(plans.planner.corpus, space))
@@ -205,6 +207,11 @@ public final class Exploration {
     private SearchBounds bounds() {
         return plans.bounds(space)
                 .withSecondsLeft(plans.application().map(estimate::secondsLeft).orElse(0L));
+    }
+
+    /// Puts the commands that repeat and resume this search on its page.
+    public void offer(List<NextStep> steps) {
+        page.offer(steps);
     }
 
     /// The verdict does not depend on the page.

@@ -29,6 +29,9 @@ public record Reach(
         SortedMap<String, Boolean> faults,
         SortedMap<String, Boolean> expected,
         SortedMap<String, Boolean> milestones) {
+    /// Begins the milestone of a mistake.
+    static final String OPPORTUNITY = "an opportunity to show that ";
+
     static Reach of(Space space, GuidedPlans search) {
         Set<Feature> seen = search.behaviours();
         Set<String> kinds =
@@ -76,9 +79,7 @@ public record Reach(
             search.testedMistakes()
                     .forEach((mistake, isTested) ->
                             (required.contains(mistake) ? expected : milestones)
-                                    .put(
-                                            "an opportunity to show that " + mistake.words(),
-                                            isTested));
+                                    .put(OPPORTUNITY + mistake.words(), isTested));
         }
         milestones.put("a node called fsync", events.containsKey("fsync"));
         return new Reach(

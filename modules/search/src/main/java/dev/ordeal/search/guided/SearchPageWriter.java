@@ -5,9 +5,11 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.report.NextStep;
 import dev.ordeal.results.report.summary.StatusCounts;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.results.site.SearchPage;
@@ -18,6 +20,7 @@ import dev.ordeal.search.experiment.Sighting;
 import dev.ordeal.search.triage.Confirmed;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.session.ExitCode;
+import dev.ordeal.workloads.session.NextSteps;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.OffsetDateTime;
@@ -51,6 +54,8 @@ final class SearchPageWriter {
     private final Map<String, String> briefsById = new HashMap<>();
     private SearchPage.Tested tested = SearchPage.Tested.NONE;
     private @Nullable String doubt;
+    private @Nullable String plantedBug;
+    private List<NextStep> nextSteps = List.of();
     private long writtenNanos = System.nanoTime() - INTERVAL_NANOS;
 
     private SearchPageWriter(Path directory, Path results) {
@@ -72,7 +77,16 @@ final class SearchPageWriter {
     /// Adds what an earlier page, or that of a shard, has counted and explained.
     void include(SearchPage page) {
         count(page.tested());
+        plantedBug = page.head().plantedBug();
         page.bugs().forEach(bug -> briefsById.putIfAbsent(bug.id(), bug.brief()));
+    }
+
+    void namePlantedBug(@Nullable String bug) {
+        plantedBug = bug;
+    }
+
+    void offer(List<NextStep> steps) {
+        nextSteps = steps;
     }
 
     /// Shows a valid search as undecided, for a reason that its summary does not have.
@@ -122,7 +136,14 @@ final class SearchPageWriter {
                 assertions,
                 struck(outcome.history(), !outcome.judgement().violated().isEmpty()),
                 StatusCounts.of(outcome.history()),
-                errors);
+                errors,
+                ExcuseQuotes.list(outcome.history(), outcome.judgement()).stream()
+                        .collect(
+                                Collectors.toMap(
+                                        ExcuseQuotes::kindOf,
+                                        quote -> quote,
+                                        (first, later) -> first,
+                                        TreeMap::new)));
     }
 
     private static Map<String, Map<String, SearchPage.Count>> struck(
@@ -160,7 +181,9 @@ final class SearchPageWriter {
     void countChecks(Outcome confirmation) {
         Map<String, SearchPage.Count> checks = new TreeMap<>(testedBy(confirmation).checks());
         checks.keySet().retainAll(Set.of(SerialCheck.NAME));
-        count(new SearchPage.Tested(0, checks, Map.of(), Map.of(), StatusCounts.NONE, Map.of()));
+        count(
+                new SearchPage.Tested(
+                        0, checks, Map.of(), Map.of(), StatusCounts.NONE, Map.of(), Map.of()));
     }
 
     void explain(Confirmed finding) {
@@ -222,7 +245,9 @@ final class SearchPageWriter {
                                 .findFirst()
                                 .map(open -> "unconfirmed: " + open.anomaly().fullSentence())
                                 .orElse("no new violation so far"),
-                tries);
+                tries,
+                plantedBug,
+                nextSteps);
     }
 
     private static String word(ExitCode result) {
@@ -246,7 +271,16 @@ final class SearchPageWriter {
                 found.index(),
                 isKnown,
                 report,
-                briefsById.getOrDefault(id, ""));
+                briefsById.getOrDefault(id, ""),
+                listNextSteps(report));
+    }
+
+    /// Lists the commands for the record that has this report; none if that record is not here.
+    private List<NextStep> listNextSteps(String report) {
+        RunDirectory run = new RunDirectory(results.resolve(report).resolve("..").normalize());
+        return !report.isEmpty() && run.isRun() && Files.exists(run.plan())
+                ? NextSteps.listForViolation(run)
+                : List.of();
     }
 
     /// The record of a shard may lie outside the results directory.
@@ -346,8 +380,7 @@ final class SearchPageWriter {
                 summary.reach().events().entrySet().stream()
                         .map(kinds -> kinds.getValue() + " " + kinds.getKey())
                         .collect(Collectors.joining(", ", "Kinds of events: ", "")));
-        summary.reach()
-                .milestones()
+        summary.milestones()
                 .forEach((what, isReached) ->
                         sentences.add((isReached ? "Reached: " : "Not reached: ") + what));
         return sentences;

@@ -17,6 +17,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// The result of a search.
 ///
@@ -157,6 +159,20 @@ public record SearchSummary(
                                 .map(Doubt::sentence)
                                 .or(this::whyUnaccounted)
                                 .orElse("give it a longer --budget"));
+    }
+
+    /// Returns what the search has reached, and what it has not. A violated try counts no opportunity for the mistake that it shows,
+    /// so after one the search cannot say that a mistake had none.
+    public SortedMap<String, Boolean> milestones() {
+        SortedMap<String, Boolean> milestones = new TreeMap<>(reach.milestones());
+        if (count(ExitCode.VIOLATED) > 0) {
+            milestones
+                    .entrySet()
+                    .removeIf(milestone ->
+                            !milestone.getValue()
+                                    && milestone.getKey().startsWith(Reach.OPPORTUNITY));
+        }
+        return milestones;
     }
 
     Account account() {

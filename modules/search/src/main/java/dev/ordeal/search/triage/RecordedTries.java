@@ -139,9 +139,11 @@ final class RecordedTries implements ChanceShrinker.Tries, AutoCloseable {
         } catch (IOException e) {
             throw RunDirectory.unwritable(results, e);
         }
+        // The commands in its reports name the folder.
+        JudgedRun judged = kept.judged().reportedAgain(directory);
         directory.publish();
         ResultsSite.update(List.of(directory));
-        return Optional.of(new Confirmed(kept.violation(), directory, kept.judged()));
+        return Optional.of(new Confirmed(kept.violation(), directory, judged));
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.results.report.Descriptions;
 import dev.ordeal.results.report.Lists;
+import dev.ordeal.results.report.NextStep;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.nodes.LogExcerpt;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A violation as Markdown for a bug tracker, `finding.md`. Its reader needs neither Ordeal nor the other files of the run.
 final class BugReport {
@@ -43,7 +45,12 @@ final class BugReport {
         this.card = card;
     }
 
-    static String of(ReportedRun run, FindingCard card, RunFacts facts, RunDirectory directory) {
+    static String of(
+            ReportedRun run,
+            FindingCard card,
+            RunFacts facts,
+            RunDirectory directory,
+            List<NextStep> nextSteps) {
         BugReport report = new BugReport(run, card);
         String system = card.system().isEmpty() ? "" : card.system() + ": ";
         report.paragraphs.add(
@@ -52,11 +59,13 @@ final class BugReport {
                                 Descriptions.cut(
                                         Secrets.KNOWN.masked(system + card.sentence()),
                                         MAX_TITLE)));
+        facts.describePlantedBug().map(BugReport::text).ifPresent(report.paragraphs::add);
         report.addResult();
         report.addCause();
         // This must not reach the script, whose quotes it could change.
         report.paragraphs.replaceAll(Secrets.KNOWN::withoutKnownValues);
         report.addScript(facts, directory);
+        report.addNextSteps(nextSteps);
         report.addVersions(facts, directory);
         return String.join("\n\n", report.paragraphs) + "\n";
     }
@@ -220,6 +229,15 @@ final class BugReport {
                                 ? ""
                                 : " It injects no fault: cause the one above yourself."));
         paragraphs.add(Markdown.block("sh", script.lines()));
+    }
+
+    /// The commands are not marked as `sh`, because users extract the script of the finding by that mark.
+    private void addNextSteps(List<NextStep> steps) {
+        addBlock(
+                "## With Ordeal and the record of the run",
+                steps.stream()
+                        .flatMap(step -> Stream.of("# " + step.purpose(), step.command()))
+                        .toList());
     }
 
     private void addVersions(RunFacts facts, RunDirectory directory) {

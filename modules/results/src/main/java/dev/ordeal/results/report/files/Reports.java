@@ -5,6 +5,7 @@ import dev.ordeal.results.page.RawFiles;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.report.Guidance;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.html.HtmlReport;
 import dev.ordeal.results.report.summary.FindingCard;
@@ -23,7 +24,8 @@ public final class Reports {
     /// Writes all of these files.
     ///
     /// @throws RecordException if the folder cannot be written to
-    public static void write(RunDirectory directory, RunFacts facts, ReportedRun run) {
+    public static void write(
+            RunDirectory directory, RunFacts facts, ReportedRun run, Guidance guidance) {
         Path file = directory.verdict();
         try {
             // A record of somebody else may have links to any file of the user.
@@ -55,12 +57,13 @@ public final class Reports {
                 Files.deleteIfExists(file);
                 Files.deleteIfExists(directory.findingCard());
             } else {
-                Files.writeString(file, BugReport.of(run, card, facts, directory));
+                Files.writeString(
+                        file, BugReport.of(run, card, facts, directory, guidance.nextSteps()));
                 card.write(directory);
             }
             RawFiles.mark(directory.nodes());
             file = directory.report();
-            Files.writeString(file, HtmlReport.in(directory, run));
+            Files.writeString(file, HtmlReport.in(directory, run, guidance));
             // Last, because a run with a summary has a report.
             file = directory.summary();
             RunSummary.of(facts, run, directory.expected()).write(directory);

@@ -27,6 +27,7 @@ import dev.ordeal.results.report.Descriptions;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.summary.Figures;
+import dev.ordeal.results.report.timeline.Disturbance;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,6 +50,7 @@ import org.jspecify.annotations.Nullable;
 /// @param violated the names of the checks that found a violation
 /// @param bounds the first of each kind, if the run is valid
 /// @param excuses the quotes of the evidence that was excused
+/// @param disturbances by its kind, the sentence of the first [Disturbance] of each
 /// @param figures null if they were not measured
 public record RunSummary(
         String startedAt,
@@ -66,6 +68,8 @@ public record RunSummary(
                 List<Bound> bounds,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
                 List<String> excuses,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                Map<String, String> disturbances,
         @Nullable Measured figures) {
     /// The run failed, because its environment is broken.
     public static final String FAILED = "failed";
@@ -80,6 +84,7 @@ public record RunSummary(
         violated = List.copyOf(violated);
         bounds = List.copyOf(bounds);
         excuses = List.copyOf(excuses);
+        disturbances = Collections.unmodifiableMap(new TreeMap<>(disturbances));
     }
 
     /// What was measured in a run.
@@ -136,7 +141,22 @@ public record RunSummary(
                 judgement.violated().stream().map(Finding::check).toList(),
                 Bound.keepFirstOfEachKind(judgement.bounds().stream()),
                 ExcuseQuotes.list(run.history(), judgement),
+                describeDisturbances(run),
                 measured(run, expected));
+    }
+
+    private static Map<String, String> describeDisturbances(ReportedRun run) {
+        return run.disturbances.stream()
+                .collect(
+                        Collectors.toMap(
+                                disturbance -> disturbance.kind().words(),
+                                disturbance ->
+                                        Descriptions.cut(
+                                                Printable.line(
+                                                        Secrets.KNOWN.masked(
+                                                                disturbance.sentence())),
+                                                MAX_SENTENCE),
+                                (first, later) -> first));
     }
 
     public RunSummary failed(String why) {
@@ -154,6 +174,7 @@ public record RunSummary(
                 List.of(),
                 List.of(),
                 List.of(),
+                Map.of(),
                 null);
     }
 
@@ -192,6 +213,7 @@ public record RunSummary(
                     List.of(),
                     List.of(),
                     List.of(),
+                    Map.of(),
                     null);
         }
         try {
@@ -217,7 +239,7 @@ public record RunSummary(
     }
 
     private static RunSummary without(RunFacts facts, String verdict, String sentence) {
-        return of(facts, verdict, sentence, List.of(), List.of(), List.of(), null);
+        return of(facts, verdict, sentence, List.of(), List.of(), List.of(), Map.of(), null);
     }
 
     private static String message(Exception e) {
@@ -231,6 +253,7 @@ public record RunSummary(
             List<String> violated,
             List<Bound> bounds,
             List<String> excuses,
+            Map<String, String> disturbances,
             @Nullable Measured figures) {
         return new RunSummary(
                 facts.startedAt(),
@@ -246,6 +269,7 @@ public record RunSummary(
                 violated,
                 bounds,
                 excuses,
+                disturbances,
                 figures);
     }
 

@@ -17,10 +17,12 @@ final class FileLinks {
     static String html(ReportedRun run, RunDirectory directory) {
         List<String> links = new ArrayList<>();
         if (run.hasEvents()) {
-            links.add(link("#history", "History"));
-            links.add(link("#log-lines", "Logs"));
+            links.add(link("#kinds=operation,fault", "History"));
+            // The logs of simulated nodes are their messages.
+            String logs = run.logLines().lines().isEmpty() ? "message" : "log";
+            links.add(link("#kinds=" + logs + ",fault,node", "Logs"));
         }
-        links.add(link("#facts", "Plan"));
+        links.add(link("#facts", "The run"));
         if (Files.exists(directory.bugReport())) {
             links.add(link("finding.md", "finding.md"));
         }

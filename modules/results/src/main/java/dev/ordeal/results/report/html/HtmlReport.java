@@ -12,17 +12,22 @@ import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.Guidance;
 import dev.ordeal.results.report.ReportSection;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.summary.FindingCard;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The report as one HTML page that needs no network and stays below 5 MB for any length of history.
@@ -42,17 +47,36 @@ public final class HtmlReport {
 
     /// A page that stands alone, without links to other files.
     public static String of(ReportedRun run) {
-        return page(run, "", "");
+        return of(run, Guidance.NONE);
+    }
+
+    /// The same with the commands and notes of the terminal.
+    public static String of(ReportedRun run, Guidance guidance) {
+        return page(run, guidance, new Place(null, "", ""));
+    }
+
+    /// The page of a history without a run.
+    ///
+    /// @param source the file or folder from which it was read; null if there is none
+    public static String ofHistory(@Nullable Path source, History history, Judgement judgement) {
+        ReportedRun run = new ReportedRun(null, history, List.of(), judgement);
+        return page(run, Guidance.NONE, new Place(source, "", ""));
     }
 
     /// The page for the directory of the run, with links to the files that are there.
-    public static String in(RunDirectory directory, ReportedRun run) {
+    public static String in(RunDirectory directory, ReportedRun run, Guidance guidance) {
         String crumbs =
                 directory.results().isPresent() ? Breadcrumbs.of(directory.report()).html() : "";
-        return page(run, crumbs, FileLinks.html(run, directory));
+        return page(run, guidance, new Place(null, crumbs, FileLinks.html(run, directory)));
     }
 
-    private static String page(ReportedRun run, String crumbs, String files) {
+    /// Where a page belongs.
+    ///
+    /// @param source the file of a history that was checked without a run; null if there is none
+    /// @param crumbs the HTML of the links to the pages above it, as `files` is that of the links to its files
+    private record Place(@Nullable Path source, String crumbs, String files) {}
+
+    private static String page(ReportedRun run, Guidance guidance, Place place) {
         List<ReportSection> sections = new ArrayList<>();
         Map<String, Object> data = new LinkedHashMap<>();
         for (ReportSection section : ReportSections.all()) {
@@ -64,9 +88,10 @@ public final class HtmlReport {
             }
         }
         Verdict verdict = run.judgement().verdict();
-        String system = run.facts().map(RunFacts::system).orElse("");
+        String source = Objects.toString(place.source, "").replaceFirst("^-$", "standard input");
+        String system = run.facts().map(RunFacts::system).orElse(source);
         String name =
-                run.isApplication()
+                run.isApplication() || !source.isEmpty()
                         ? system
                         : run.facts().map(RunFacts::workload).orElse("history");
         String size = Plural.of(run.history().size(), "operation");
@@ -74,7 +99,10 @@ public final class HtmlReport {
                 run.facts()
                         .map(facts -> heading(facts, duration(run, facts)))
                         .orElse("a history of " + size);
-        List<String> scripts = new ArrayList<>(List.of(resource("report.js")));
+        List<String> scripts =
+                Stream.of("operation-store.js", "row-filter.js", "view-address.js", "report.js")
+                        .map(HtmlReport::resource)
+                        .collect(Collectors.toCollection(ArrayList::new));
         sections.forEach(section -> scripts.add(drawing(section)));
         scripts.add("page.drawSections();");
         Map<String, String> parts =
@@ -89,8 +117,17 @@ public final class HtmlReport {
                                 "SENTENCE", escape(FindingCard.sentence(run)),
                                 "TEXT", escape(run.text()),
                                 "SECTIONS", elements(sections)));
-        PageData.Content content = PageData.of(run, data);
-        parts.putAll(Map.of("CRUMBS", crumbs, "FILES", files, "OPERATIONS", content.packed()));
+        PageData.Content content = PageData.of(run, guidance, data);
+        parts.putAll(
+                Map.of(
+                        "CRUMBS",
+                        place.crumbs,
+                        "FILES",
+                        place.files,
+                        "REMARKS",
+                        BannerRemarks.html(run),
+                        "OPERATIONS",
+                        content.packed()));
         return HtmlPage.of(resource("report.html"), parts, content.json(), scripts);
     }
 

@@ -13,6 +13,7 @@ import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.Guidance;
 import dev.ordeal.results.report.Lists;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.EvidenceGraph;
@@ -29,13 +30,14 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The data of the page as one JSON text: the run, which all sections use, and the data of each section. Its size is bounded: for a
-/// long history it has single operations only near the evidence and without a response; the others are counts.
+/// long history it has single operations only near the evidence and with an unknown outcome; the others are counts.
 final class PageData {
     private static final JsonMapper JSON =
             JsonMapper.builder().disable(MapperFeature.AUTO_DETECT_IS_GETTERS).build();
@@ -49,6 +51,9 @@ final class PageData {
     /// More operations do not fit even if they are compressed.
     private static final int MAX_PACKED = 200_000;
 
+    /// More operations fit only without the states after them.
+    private static final int MAX_PACKED_WITH_STATES = 100_000;
+
     /// Packing takes about half of this much heap for each operation. In a smaller heap, the page does without.
     private static final long HEAP_BYTES_PER_PACKED = 3_000;
 
@@ -61,7 +66,6 @@ final class PageData {
     private static final int MAX_EVIDENCE = 20;
     private static final int MAX_EVIDENCE_OPERATIONS = 200;
     private static final int MAX_FACTS = 100;
-    private static final int MAX_KEYS = 200;
     private static final int DENSITY_CELLS = 40_000;
 
     private static final List<Outcome> OUTCOMES =
@@ -69,10 +73,23 @@ final class PageData {
 
     private static final List<String> COLUMNS =
             List.of(
-                    "index", "lane", "process", "what", "key", "node", "outcome", "invoked", "took",
-                    "error", "place", "state");
+                    "index",
+                    "line",
+                    "lane",
+                    "process",
+                    "what",
+                    "key",
+                    "node",
+                    "answerer",
+                    "outcome",
+                    "invoked",
+                    "took",
+                    "error",
+                    "place",
+                    "state");
 
     private final ReportedRun run;
+    private final Guidance guidance;
     private final History history;
     private final Lanes lanes;
     private final Map<String, Integer> strings = new LinkedHashMap<>();
@@ -80,7 +97,8 @@ final class PageData {
     /// The limits on the number of operations are divided by this, if their texts are long.
     private final int divisor;
 
-    private PageData(ReportedRun run, int divisor) {
+    private PageData(ReportedRun run, Guidance guidance, int divisor) {
+        this.guidance = guidance;
         this.divisor = divisor;
         this.run = run;
         this.history = run.history();
@@ -91,20 +109,32 @@ final class PageData {
     /// @param packed all operations, [compressed][HtmlPage#packed]; empty if `json` has them all, or if they do not fit
     record Content(String json, String packed) {}
 
-    static Content of(ReportedRun run, Map<String, Object> sections) {
+    static Content of(ReportedRun run, Guidance guidance, Map<String, Object> sections) {
         try {
             for (int divisor = 1; ; divisor *= 4) {
-                PageData data = new PageData(run, divisor);
+                PageData data = new PageData(run, guidance, divisor);
                 String json = JSON.writeValueAsString(data.all(sections));
-                int room = MAX_BYTES - HtmlPage.bytesOf(json);
-                if (room >= 0 || divisor > MAX_UNKNOWN) {
-                    String packed = data.packedOperations();
-                    return new Content(json, packed.length() <= room ? packed : "");
+                if (HtmlPage.bytesOf(json) <= MAX_BYTES || divisor > MAX_UNKNOWN) {
+                    return data.addPackedOperations(json, sections);
                 }
             }
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("what a section shows cannot be written as JSON", e);
         }
+    }
+
+    /// Adds all operations if they fit. For that, the page may open with fewer of them.
+    private Content addPackedOperations(String json, Map<String, Object> sections)
+            throws JsonProcessingException {
+        String packed = new PageData(run, guidance, divisor).packedOperations();
+        if (packed.isEmpty() || packed.length() + HtmlPage.bytesOf(json) <= MAX_BYTES) {
+            return new Content(json, packed);
+        }
+        String smaller =
+                JSON.writeValueAsString(new PageData(run, guidance, divisor * 8).all(sections));
+        return packed.length() + HtmlPage.bytesOf(smaller) <= MAX_BYTES
+                ? new Content(smaller, packed)
+                : new Content(json, "");
     }
 
     private String packedOperations() throws JsonProcessingException {
@@ -116,12 +146,12 @@ final class PageData {
         BitSet all = new BitSet();
         all.set(0, history.size());
         Map<String, Object> json = new LinkedHashMap<>();
-        operations(json, all);
+        operations(json, all, history.size() <= MAX_PACKED_WITH_STATES ? all : new BitSet());
         json.put("strings", strings.keySet());
         return HtmlPage.packed(JSON.writeValueAsString(json));
     }
 
-    /// Where the charts begin: at the load, unless an operation, a fault or a failure came before it.
+    /// Where the charts begin: at the load, unless an operation, a fault, a failure or an incident came before it.
     private long beginNanos() {
         long begin =
                 history.size() == 0
@@ -130,7 +160,9 @@ final class PageData {
         boolean startMatters =
                 run.timeline.strikes().stream().anyMatch(strike -> strike.fromNanos() < begin)
                         || run.timeline.failures().stream()
-                                .anyMatch(failure -> failure.atNanos() < begin);
+                                .anyMatch(failure -> failure.atNanos() < begin)
+                        || run.disturbances.stream()
+                                .anyMatch(disturbance -> disturbance.fromNanos() < begin);
         return startMatters ? 0 : Math.max(0, begin);
     }
 
@@ -144,10 +176,12 @@ final class PageData {
         json.put("beginNanos", beginNanos());
         json.put("endNanos", history.endNanos());
         json.put("notes", notes());
+        json.put("nextSteps", guidance.nextSteps());
+        json.put("disturbances", run.disturbances);
         json.put("totals", totals(run.figures.all()));
         json.put("findings", run.judgement().findings().stream().map(this::shown).toList());
         json.put("lanes", lanes.labels());
-        operations(json, chosen);
+        operations(json, chosen, chosen);
         json.put("density", chosen.cardinality() < history.size() ? density() : null);
         json.put("strikes", run.timeline.strikes());
         json.put("coveredStrikes", CoveredStrikes.findIds(run.timeline.struck()));
@@ -160,12 +194,9 @@ final class PageData {
     }
 
     private List<String> notes() {
-        List<String> notes = new ArrayList<>(Findings.listLimits(run.judgement()));
-        notes.addAll(run.notes());
+        List<String> notes = new ArrayList<>(run.notes());
         run.facts().map(RunFacts::reservations).ifPresent(notes::addAll);
-        String planted =
-                "The bug \"%s\" was planted in the nodes of this run: a violation is expected.";
-        run.facts().map(RunFacts::bug).map(planted::formatted).ifPresent(notes::add);
+        notes.addAll(guidance.notes());
         return notes;
     }
 
@@ -234,46 +265,49 @@ final class PageData {
         return text == null ? 0 : strings.computeIfAbsent(text, t -> strings.size());
     }
 
-    /// Adds the chosen operations as columns, which take less room than rows, and the names of their keys.
-    private void operations(Map<String, Object> json, BitSet chosen) {
-        Map<String, List<Number>> columns = new LinkedHashMap<>();
+    /// Adds the chosen operations as columns, which take less room than rows. The index, the line and the time of an invocation
+    /// are differences to those of the operation before, which compress better.
+    ///
+    /// @param withStates those that get their place in the order of their key, and the state after them
+    private void operations(Map<String, Object> json, BitSet chosen, BitSet withStates) {
+        Map<String, List<Object>> columns = new LinkedHashMap<>();
         COLUMNS.forEach(column -> columns.put(column, new ArrayList<>()));
-        States states = States.of(history, run.judgement(), chosen);
-        Map<Integer, Integer> keys = new LinkedHashMap<>();
-        long before = 0;
+        States states = States.of(history, run.judgement(), withStates);
+        int indexBefore = 0;
+        int lineBefore = 0;
+        long nanosBefore = 0;
         for (int i = chosen.nextSetBit(0); i >= 0; i = chosen.nextSetBit(i + 1)) {
             Operation o = history.operation(i);
             Optional<States.After> after = states.after(i);
-            List<Number> row =
+            String answerer = history.answeringNode(i);
+            long completedNanos = history.completedNanos(i);
+            List<Object> row =
                     List.of(
-                            i,
+                            i - indexBefore,
+                            history.invocationLine(i) - lineBefore,
                             lanes.of(history.processId(i)),
                             string(run.caller(o.process())),
-                            string(Descriptions.what(o)),
-                            keys.computeIfAbsent(history.keyId(i), k -> keys.size()),
+                            Descriptions.what(o),
+                            history.keyId(i),
                             string(o.node()),
+                            string(Objects.equals(answerer, o.node()) ? null : answerer),
                             OUTCOMES.indexOf(o.outcome()),
-                            o.invokedNanos() - before,
-                            o.returnedNanos() == Operation.NEVER
+                            o.invokedNanos() - nanosBefore,
+                            completedNanos == Operation.NEVER
                                     ? -1 - (lanes.goesOn(i) - o.invokedNanos())
-                                    : o.returnedNanos() - o.invokedNanos(),
+                                    : completedNanos - o.invokedNanos(),
                             string(o.error() == null ? null : Descriptions.firstLine(o.error())),
                             after.map(States.After::place).orElse(0),
                             string(after.map(States.After::state).orElse(null)));
             int column = 0;
-            for (List<Number> values : columns.values()) {
+            for (List<Object> values : columns.values()) {
                 values.add(row.get(column++));
             }
-            before = o.invokedNanos();
+            indexBefore = i;
+            lineBefore = history.invocationLine(i);
+            nanosBefore = o.invokedNanos();
         }
         json.put("operations", columns);
-        List<String> names = new ArrayList<>();
-        if (keys.size() <= MAX_KEYS) {
-            for (int key : keys.keySet()) {
-                names.add(key < 0 ? "none" : Descriptions.value(history.values().get(key)));
-            }
-        }
-        json.put("keys", names);
     }
 
     private BitSet chosen(Judgement judgement) {

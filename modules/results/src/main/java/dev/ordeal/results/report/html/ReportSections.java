@@ -9,7 +9,6 @@ import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.Lists;
 import dev.ordeal.results.report.ReportSection;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.advice.UncheckedErrors;
@@ -25,7 +24,7 @@ import dev.ordeal.results.report.requests.SerialColumns;
 import dev.ordeal.results.report.summary.Cause;
 import dev.ordeal.results.report.summary.StatusCounts;
 import dev.ordeal.results.report.timeline.ClockOffset;
-import dev.ordeal.results.report.timeline.NodeTimelines;
+import dev.ordeal.results.report.timeline.RoleLanes;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,8 +38,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The list of the report page's sections, and the data of ours. Their scripts are the resources `sections/NAME.js`.
 final class ReportSections {
-    private static final int MAX_SPANS = 4_000;
-
     private static final int MAX_KEYS = 300;
 
     private static final int MAX_DETAILS = 20_000;
@@ -194,6 +191,7 @@ final class ReportSections {
         row.put(
                 "keys",
                 Findings.keys(finding).stream().limit(MAX_KEYS).map(ReportSections::key).toList());
+        row.put("keysLeftOut", Math.max(0, finding.details().keys().size() - MAX_KEYS));
         return row;
     }
 
@@ -218,16 +216,14 @@ final class ReportSections {
         return run.hasEvents() ? Optional.of("") : Optional.empty();
     }
 
-    private record Node(String name, List<NodeTimelines.Span> spans) {}
-
     private static Optional<?> faults(ReportedRun run) {
-        List<Node> nodes = new ArrayList<>();
-        run.lives.forEach(it -> nodes.add(new Node(it.node(), Lists.first(it.spans(), MAX_SPANS))));
         Timeline it = run.timeline;
-        Map<String, Object> shown = new TreeMap<>(Map.of("nodes", nodes, "phases", it.phases()));
-        shown.put(
-                "leaders",
-                it.leaders().isEmpty() && run.lives.isEmpty() ? loggedLeaders(run) : it.leaders());
+        Map<String, Object> shown =
+                new TreeMap<>(Map.of("nodes", RoleLanes.of(run.lives, it), "phases", it.phases()));
+        if (run.lives.isEmpty()) {
+            List<Timeline.Leader> seen = it.leaders().isEmpty() ? loggedLeaders(run) : it.leaders();
+            shown.put("leaders", RoleLanes.ofSightings(seen, it));
+        }
         shown.put("failures", it.failures());
         List<VersionChange> versions = VersionChange.allIn(run.history());
         if (!versions.isEmpty()) {
@@ -239,7 +235,6 @@ final class ReportSections {
     private static List<Timeline.Leader> loggedLeaders(ReportedRun run) {
         return new NodeStates(run)
                 .elections().stream()
-                        .limit(MAX_SPANS)
                         .map(election ->
                                 new Timeline.Leader(
                                         election.node(),

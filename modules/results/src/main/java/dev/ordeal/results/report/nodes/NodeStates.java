@@ -127,6 +127,9 @@ public record NodeStates(ReportedRun run) {
                 last(run.lives.stream()
                                 .filter(life -> life.node().equals(node))
                                 .flatMap(life -> life.spans().stream())
+                                // A node that answers while it is being stopped still has its role.
+                                .filter(candidate ->
+                                        !candidate.role().equals(NodeTimelines.GOING_DOWN))
                                 .filter(candidate -> candidate.fromNanos() <= nanos))
                         .orElse(null);
         if (span == null || span.role().equals(NodeTimelines.DOWN)) {

@@ -11,10 +11,12 @@ import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RecordedMessage;
+import dev.ordeal.results.record.RecordedMessages;
 import dev.ordeal.results.report.Descriptions;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.findings.Findings;
+import dev.ordeal.results.report.timeline.Disturbance;
 import dev.ordeal.results.report.timeline.Timeline;
 import dev.ordeal.results.trace.Span;
 import java.util.ArrayList;
@@ -34,8 +36,10 @@ import org.jspecify.annotations.Nullable;
 /// All that happened in a run as one list: faults, messages, log lines, disk calls and the nodes' own records. The page adds the operations.
 /// Of a long run it has the rows that are nearest to the evidence.
 ///
+/// @param gaps the times in which rows are missing
 /// @param leftOut a sentence for each kind of row of which some are missing
-public record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
+public record TimelineRows(
+        List<String> nodes, List<Row> rows, List<RowGap> gaps, List<String> leftOut) {
     private static final String CLIENTS = "clients";
     private static final Pattern CLIENT = Pattern.compile("ordeal|program-\\d+");
 
@@ -47,10 +51,19 @@ public record TimelineRows(List<String> nodes, List<Row> rows, List<String> left
     private static final int MAX_REQUEST = 400;
     private static final String NOISE = "noise";
     private static final long LATE_NANOS = 20_000_000;
+    private static final long SILENCE_NANOS = 1_000_000_000;
+
+    private static final Source LOGS = new Source("log", "log line", "nodes/*/node.log");
+
+    /// Where the record has the rows of one kind.
+    ///
+    /// @param file with a star for the name of a node
+    record Source(String kind, String noun, String file) {}
 
     /// @param to the receiver of a message; otherwise empty
     /// @param trouble why a message did not simply arrive
     /// @param operation the index of the operation that it serves, if that is known
+    /// @param strike the id of the strike that it is about, if any
     /// @param evidence whether it is about the first violation
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Row(
@@ -61,13 +74,18 @@ public record TimelineRows(List<String> nodes, List<Row> rows, List<String> left
             String text,
             String trouble,
             @Nullable Integer operation,
+            @Nullable Integer strike,
             boolean evidence) {
         Row {
             text = cut(text, MAX_TEXT);
         }
 
         Row(long at, String kind, String node, String text, boolean evidence) {
-            this(at, kind, node, "", text, "", null, evidence);
+            this(at, kind, node, "", text, "", null, null, evidence);
+        }
+
+        static Row ofStrike(long at, Timeline.Strike strike, String text, boolean evidence) {
+            return new Row(at, "fault", "", "", text, "", null, strike.id(), evidence);
         }
 
         /// An upper bound of its size in the page, where a character may become an escape sequence.
@@ -86,29 +104,41 @@ public record TimelineRows(List<String> nodes, List<Row> rows, List<String> left
         run.lives.forEach(life -> nodes.add(life.node()));
         run.logLines().lines().forEach(line -> nodes.add(line.node()));
         TimelineRows all =
-                new TimelineRows(List.copyOf(nodes), new ArrayList<>(), new ArrayList<>());
+                new TimelineRows(
+                        List.copyOf(nodes),
+                        new ArrayList<>(),
+                        new ArrayList<>(),
+                        new ArrayList<>());
         NavigableSet<Long> moments = run.moments;
-        all.add(faults(run), 200_000, moments, "fault event", "history.jsonl");
-        all.add(states(run), 200_000, moments, "node event", "nodes/*/events.jsonl");
+        all.add(faults(run), 200_000, moments, new Source("fault", "fault event", "history.jsonl"));
+        // Failures and seen leaders are in the history.
+        String stateFiles = run.lives.isEmpty() ? "history.jsonl" : "nodes/*/events.jsonl";
+        all.add(states(run), 200_000, moments, new Source("node", "node event", stateFiles));
         all.add(
                 Stream.concat(messages(run), exchanges(run)),
                 1_200_000,
                 moments,
-                "message",
-                "nodes/messages.jsonl");
-        all.add(logs(run), 600_000, moments, "log line", "nodes/*/node.log");
-        all.add(disks(run), 200_000, moments, "disk call", "nodes/*/disk.jsonl");
+                new Source(
+                        "message",
+                        "message",
+                        isSimulated(run) ? LOGS.file : "nodes/messages.jsonl"));
+        all.add(logs(run), 600_000, moments, LOGS);
+        all.add(
+                disks(run),
+                200_000,
+                moments,
+                new Source("disk", "disk call", "nodes/*/disk.jsonl"));
         all.rows.sort(Comparator.comparingLong(Row::at));
         all.noteGaps(run);
         return all;
     }
 
-    private void add(
-            Stream<Row> ofKind,
-            int maxBytes,
-            NavigableSet<Long> moments,
-            String noun,
-            String file) {
+    /// Whether the nodes were simulated, whose logs are their messages.
+    private static boolean isSimulated(ReportedRun run) {
+        return run.facts().filter(facts -> facts.cluster().equals("sim")).isPresent();
+    }
+
+    private void add(Stream<Row> ofKind, int maxBytes, NavigableSet<Long> moments, Source source) {
         List<Row> ranked =
                 ofKind.sorted(
                                 Comparator.comparingLong(row ->
@@ -120,21 +150,40 @@ public record TimelineRows(List<String> nodes, List<Row> rows, List<String> left
         }
         rows.addAll(ranked.subList(0, kept));
         if (kept < ranked.size()) {
+            gaps.addAll(
+                    RowGap.findBetween(
+                            ranked.subList(0, kept), ranked.subList(kept, ranked.size()), source));
             leftOut.add(
                     "This page leaves out %s of %s, those furthest from the evidence or the faults: see %s."
                             .formatted(
                                     count(ranked.size() - kept),
-                                    Plural.of(ranked.size(), noun),
-                                    file));
+                                    Plural.of(ranked.size(), source.noun),
+                                    source.file));
         }
     }
 
     private void noteGaps(ReportedRun run) {
-        if (run.messages().gap() >= 0 || run.traces().leftOut() > 0) {
+        RecordedMessages messages = run.messages();
+        if (messages.gap() > 0 && messages.gap() < messages.all().size()) {
+            gaps.add(
+                    new RowGap(
+                            "message",
+                            "",
+                            messages.all().get(messages.gap() - 1).sentNanos(),
+                            messages.all().get(messages.gap()).sentNanos(),
+                            "the record lacks the messages"));
+        }
+        if (isSimulated(run) && messages.all().size() >= RecordedMessages.KEPT_BY_SIMULATOR) {
+            noteGapsOfSimulator(run);
+        }
+        if (messages.gap() >= 0 || run.traces().leftOut() > 0) {
             leftOut.add(
                     "The record itself lacks the messages from the middle of this long run, so shrink it.");
         }
-        if (!run.logLines().isComplete()) {
+        for (RecordedLogs.Unread unread : run.logLines().unread()) {
+            gaps.add(RowGap.of(LOGS, unread.node(), unread.fromNanos(), unread.toNanos()));
+        }
+        if (!run.logLines().unread().isEmpty()) {
             leftOut.add(
                     "Long logs were read only near the evidence or the faults: see nodes/*/node.log.");
         }
@@ -145,6 +194,19 @@ public record TimelineRows(List<String> nodes, List<Row> rows, List<String> left
         }
         if (run.facts().isPresent() && run.violation().isEmpty()) {
             leftOut.add("Messages and disk calls are shown only for a violation.");
+        }
+    }
+
+    /// Nodes send messages from their first election until the run ends, so a longer time without any was not kept.
+    private void noteGapsOfSimulator(ReportedRun run) {
+        String text = "the simulator has kept only the messages around the first broken rule";
+        long firstNanos = run.messages().all().getFirst().sentNanos();
+        long lastNanos = run.messages().all().getLast().sentNanos();
+        if (firstNanos > SILENCE_NANOS) {
+            gaps.add(new RowGap("message", "", 0, firstNanos, text));
+        }
+        if (run.history().endNanos() - lastNanos > SILENCE_NANOS) {
+            gaps.add(new RowGap("message", "", lastNanos, run.history().endNanos(), text));
         }
     }
 
@@ -172,15 +234,18 @@ public record TimelineRows(List<String> nodes, List<Row> rows, List<String> left
                             strike.skipped(), String.join("; ", strike.evidence()));
             String effect = strike.effect() + (probes.isEmpty() ? "" : ": " + probes);
             rows.add(
-                    new Row(
+                    Row.ofStrike(
                             strike.fromNanos(),
-                            "fault",
-                            "",
+                            strike,
                             strike.begins() + " (" + effect + ")",
                             evidence));
             if (strike.skipped() == null) {
-                rows.add(new Row(strike.toNanos(), "fault", "", strike.ends(), evidence));
+                rows.add(Row.ofStrike(strike.toNanos(), strike, strike.ends(), evidence));
             }
+        }
+        for (Disturbance disturbance : run.disturbances) {
+            String text = disturbance.kind().words() + ": " + disturbance.sentence();
+            rows.add(new Row(disturbance.fromNanos(), "fault", "", text, false));
         }
         run.history()
                 .nemesis(NemesisEvent.MessagePlanned.class)
@@ -264,6 +329,7 @@ public record TimelineRows(List<String> nodes, List<Row> rows, List<String> left
                                         text(message),
                                         trouble(message, late),
                                         null,
+                                        null,
                                         ofLate.contains(message)
                                                 || (!isTraced && chosen.contains(message))));
         return Stream.concat(
@@ -279,6 +345,7 @@ public record TimelineRows(List<String> nodes, List<Row> rows, List<String> left
                 message.to(),
                 text(message),
                 late.sentence(),
+                null,
                 null,
                 true);
     }
@@ -320,6 +387,7 @@ public record TimelineRows(List<String> nodes, List<Row> rows, List<String> left
                             exchange.brief(MAX_REQUEST) + guess,
                             exchange.response() == null ? "no response" : "",
                             operation,
+                            null,
                             isEvidence));
             Long answered = exchange.answeredNanos();
             if (answered != null) {
@@ -332,6 +400,7 @@ public record TimelineRows(List<String> nodes, List<Row> rows, List<String> left
                                 exchange.briefResponse(MAX_REQUEST),
                                 exchange.receivedNanos() == null ? "never read" : "",
                                 operation,
+                                null,
                                 isEvidence));
             }
         }

@@ -321,11 +321,12 @@ public final class TextReport {
     }
 
     private List<String> row(Operation o) {
+        long completedNanos = history.completedNanos(o.index());
         return List.of(
                 moment(o.invokedNanos()),
-                o.returnedNanos() == Operation.NEVER
+                completedNanos == Operation.NEVER
                         ? "no answer"
-                        : "+" + length(o.returnedNanos() - o.invokedNanos()),
+                        : "+" + length(completedNanos - o.invokedNanos()),
                 caller.apply(o.process()) + (o.node() == null ? "" : " on " + o.node()),
                 Descriptions.what(o),
                 Descriptions.outcome(o),

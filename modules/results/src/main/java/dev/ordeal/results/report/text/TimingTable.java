@@ -123,7 +123,8 @@ public final class TimingTable {
     private void before(NodeTimelines lives) {
         for (NodeTimelines.Span span : lives.spans()) {
             if (span.fromNanos() < window.fromNanos() && window.fromNanos() < span.toNanos()) {
-                boolean down = span.role().equals(NodeTimelines.DOWN);
+                boolean down =
+                        List.of(NodeTimelines.GOING_DOWN, NodeTimelines.DOWN).contains(span.role());
                 String was = down ? span.role() : role(span.role(), span.term());
                 add(window.fromNanos(), lives.node(), "(" + was + ")");
             }

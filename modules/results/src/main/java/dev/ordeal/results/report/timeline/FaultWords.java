@@ -37,11 +37,16 @@ public record FaultWords(Timeline.Strike strike, boolean isPast) {
     }
 
     private boolean isOutage() {
-        return strike.takesDown() && strike.lastedNanos() >= OUTAGE_NANOS;
+        return strike.takesDown()
+                && strike.heal() != Timeline.Heal.NOT_LIFTED
+                && strike.lastedNanos() >= OUTAGE_NANOS;
     }
 
     /// `web started again`
     public static String end(Timeline.Strike strike) {
+        if (strike.heal() == Timeline.Heal.NOT_LIFTED) {
+            return "the record ended with the fault \"" + strike.name() + "\" in force";
+        }
         if (strike.takesDown()) {
             return strike.where() + " started again";
         }

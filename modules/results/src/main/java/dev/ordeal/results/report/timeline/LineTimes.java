@@ -72,7 +72,7 @@ public final class LineTimes {
                 dated.reversed().stream()
                         .sorted(Comparator.comparingLong(RecordedLogs.Line::atNanos))
                         .toList(),
-                excerpt.isComplete());
+                excerpt.unread());
     }
 
     private static Optional<Long> timeOfDay(RecordedLogs.Line line) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The roles of a node over time, across restarts, with the times of the history.
@@ -17,9 +18,16 @@ import org.jspecify.annotations.Nullable;
 public record NodeTimelines(String node, List<Span> spans, List<Event> events) {
     public static final String DOWN = "not running";
 
+    /// The state of a node from its last record until the fault that takes it down is in force. The record does not say when in this
+    /// time the node ended: killing five containers takes a second.
+    public static final String GOING_DOWN = "being stopped";
+
+    /// A node that goes down faster than this does so when the fault is in force.
+    private static final long MIN_GOING_DOWN_NANOS = 50_000_000;
+
     /// A period in which a node had one role in one term.
     ///
-    /// @param role in Raft, or [#DOWN]
+    /// @param role in Raft, [#GOING_DOWN] or [#DOWN]
     public record Span(String role, long term, int incarnation, long fromNanos, long toNanos) {}
 
     public record Event(long atNanos, String node, int incarnation, String text) {}
@@ -53,15 +61,15 @@ public record NodeTimelines(String node, List<Span> spans, List<Event> events) {
                 add(
                         spans,
                         open,
-                        life.death(timeline, NodeTimelines::kills)
+                        life.findDeath(timeline, NodeTimelines::kills)
                                 .or(() ->
-                                        life.death(
+                                        life.findDeath(
                                                 timeline,
                                                 strike -> strike.variant().equals("full")))
-                                .orElse(life.lastSeen),
+                                .orElse(Death.at(life.lastSeen)),
                         at);
             } else if (open != null) {
-                add(spans, open, at, at);
+                add(spans, open, Death.at(at), at);
             }
             started = restarts ? at : started;
             open = next;
@@ -74,21 +82,42 @@ public record NodeTimelines(String node, List<Span> spans, List<Event> events) {
                             started,
                             lastRecord(times, Long.MAX_VALUE) - originNanos,
                             end);
-            add(spans, open, life.death(timeline, NodeTimelines::kills).orElse(end), end);
+            Death death =
+                    life.findDeath(timeline, NodeTimelines::kills)
+                            .or(() -> life.findExit(timeline))
+                            .orElse(Death.at(end));
+            add(spans, open, death, end);
         }
         return new NodeTimelines(stream.node(), List.copyOf(spans), List.copyOf(events));
     }
 
+    /// The time within which the process of a node ended.
+    private record Death(long earliestNanos, long latestNanos) {
+        static Death at(long nanos) {
+            return new Death(nanos, nanos);
+        }
+    }
+
     /// Adds a span, and after its death that the node was down.
-    private static void add(List<Span> spans, Span open, long death, long until) {
-        long from = Math.max(0, open.fromNanos());
-        long end = open.role().equals(DOWN) ? until : death;
-        if (end > from) {
-            spans.add(new Span(open.role(), open.term(), open.incarnation(), from, end));
-        }
-        if (until > Math.max(0, end)) {
-            spans.add(new Span(DOWN, 0, open.incarnation(), Math.max(0, end), until));
-        }
+    private static void add(List<Span> spans, Span open, Death death, long until) {
+        Death end = open.role().equals(DOWN) ? Death.at(until) : death;
+        int life = open.incarnation();
+        Stream.of(
+                        new Span(
+                                open.role(),
+                                open.term(),
+                                life,
+                                Math.max(0, open.fromNanos()),
+                                end.earliestNanos),
+                        new Span(
+                                GOING_DOWN,
+                                0,
+                                life,
+                                Math.max(0, end.earliestNanos),
+                                end.latestNanos),
+                        new Span(DOWN, 0, life, Math.max(0, end.latestNanos), until))
+                .filter(span -> span.toNanos > span.fromNanos)
+                .forEach(spans::add);
     }
 
     /// The times of the node's entries and events, ascending. The many entries of a replay share a time, which is listed once.
@@ -126,13 +155,39 @@ public record NodeTimelines(String node, List<Span> spans, List<Event> events) {
         private static final long SIGNAL_NANOS = 100_000_000;
 
         /// Empty if no such fault hit the node around its last record, or later.
-        Optional<Long> death(Timeline timeline, Predicate<Timeline.Strike> isFatal) {
+        Optional<Death> findDeath(Timeline timeline, Predicate<Timeline.Strike> isFatal) {
             return timeline.struck().stream()
-                    .filter(strike -> isFatal.test(strike) && strike.nodes().contains(node))
-                    .map(Timeline.Strike::inForceNanos)
-                    .filter(at -> at >= Math.max(started, lastSeen - SIGNAL_NANOS) && at <= until)
-                    .findFirst()
-                    .map(at -> Math.min(until, Math.max(at, lastSeen + 1)));
+                    .filter(isFatal)
+                    .flatMap(strike ->
+                            strike.stepsAt(node)
+                                    .map(Timeline.Step::inForceNanos)
+                                    .filter(at ->
+                                            at >= Math.max(started, lastSeen - SIGNAL_NANOS)
+                                                    && at <= until)
+                                    .map(at -> boundDeath(at, strike.injectionNanos())))
+                    .findFirst();
+        }
+
+        /// Returns the time within which a fault ended the node, which it cannot have done before the node's last record.
+        ///
+        /// @param tookNanos how long it took to inject the fault
+        private Death boundDeath(long inForceNanos, long tookNanos) {
+            long latest = Math.min(until, Math.max(inForceNanos, lastSeen + 1));
+            long earliest = Math.max(inForceNanos - tookNanos, lastSeen + 1);
+            return latest - earliest < MIN_GOING_DOWN_NANOS
+                    ? Death.at(latest)
+                    : new Death(earliest, latest);
+        }
+
+        /// Empty unless the node was found to have ended by itself after its last record.
+        Optional<Death> findExit(Timeline timeline) {
+            return timeline.failures().stream()
+                    .filter(failure ->
+                            failure.hasEnded()
+                                    && failure.node().equals(node)
+                                    && failure.atNanos() >= lastSeen)
+                    .map(failure -> Death.at(failure.atNanos()))
+                    .findFirst();
         }
     }
 

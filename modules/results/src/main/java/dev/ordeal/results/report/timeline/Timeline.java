@@ -40,6 +40,23 @@ public record Timeline(
 
     private static final int MAX_PROBES = 8;
 
+    /// What the record says about the end of a strike.
+    public enum Heal {
+        /// It was lifted, and no probe has contradicted that.
+        HEALED,
+
+        /// It was lifted, but a probe still saw its effect, or could not look.
+        UNCONFIRMED,
+
+        /// It was still in force when the record ended.
+        NOT_LIFTED
+    }
+
+    /// One injection of a strike. Most strikes have one, but some hit their nodes one after the other.
+    ///
+    /// @param liftedNanos the end of the history if it was never lifted
+    public record Step(List<String> nodes, long inForceNanos, long liftedNanos) {}
+
     /// One planned fault, from the moment it began until it was lifted.
     ///
     /// @param trigger the event for which it waited, such as `after "fsync wal"`; empty if it came at a time
@@ -66,7 +83,9 @@ public record Timeline(
             String where,
             @Nullable Boolean effective,
             List<String> evidence,
-            @Nullable String skipped) {
+            @Nullable String skipped,
+            @JsonIgnore List<Step> steps,
+            Heal heal) {
         public boolean hits(String node, String kindOfFault) {
             return skipped == null && nodes.contains(node) && kind.equals(kindOfFault);
         }
@@ -90,6 +109,11 @@ public record Timeline(
             return toNanos - fromNanos;
         }
 
+        /// How long it took until the fault was in force.
+        long injectionNanos() {
+            return inForceNanos - fromNanos;
+        }
+
         public boolean takesDown() {
             return List.of("kill", "power", "stop", "file").contains(kind);
         }
@@ -110,7 +134,21 @@ public record Timeline(
         }
 
         public String ends() {
-            return "strike %s, %s, is healed".formatted(id, fault);
+            return "strike %s, %s, %s".formatted(id, fault, ending());
+        }
+
+        @JsonProperty
+        public String ending() {
+            return switch (heal) {
+                case HEALED -> "is healed";
+                case UNCONFIRMED -> "is lifted, but no probe confirms that it has healed";
+                case NOT_LIFTED -> "is still in force when the record ends";
+            };
+        }
+
+        /// Returns the steps that hit a node.
+        public Stream<Step> stepsAt(String node) {
+            return steps.stream().filter(step -> step.nodes.contains(node));
         }
 
         @JsonProperty
@@ -138,11 +176,14 @@ public record Timeline(
     /// A node that ended by itself, or wrote a failure to its log.
     ///
     /// @param excuse why it is no finding; empty: it is one
-    public record Failure(String node, String sentence, String excuse, long atNanos) {
+    /// @param hasEnded whether its process has ended
+    public record Failure(
+            String node, String sentence, String excuse, long atNanos, boolean hasEnded) {
         private static Failure of(NemesisEvent.NodeFailed event) {
             String words = event.excuse() == null ? "" : event.excuse().words();
             String excuse = event.isUnchecked() ? "not checked" : words;
-            return new Failure(event.node(), event.sentence(), excuse, event.timeNanos());
+            return new Failure(
+                    event.node(), event.sentence(), excuse, event.timeNanos(), event.hasEnded());
         }
 
         public String words() {
@@ -254,6 +295,7 @@ public record Timeline(
         String impaired = "";
         Boolean effective = null;
         String skipped = null;
+        Heal heal = Heal.HEALED;
         for (NemesisEvent event : events) {
             switch (event) {
                 case NemesisEvent.FaultInjected it -> {
@@ -269,15 +311,20 @@ public record Timeline(
                     to = it.timeNanos();
                     nodes.addAll(it.nodes());
                 }
-                case NemesisEvent.LiftProbed it ->
-                        evidence.add(
-                                it.evidence().isEmpty() ? "" : "after healing: " + it.evidence());
+                case NemesisEvent.LiftProbed it -> {
+                    heal = it.over() ? heal : Heal.UNCONFIRMED;
+                    evidence.add(it.evidence().isEmpty() ? "" : "after healing: " + it.evidence());
+                }
                 case NemesisEvent.FaultSkipped it -> {
                     to = it.timeNanos();
                     skipped = it.reason().isEmpty() ? "no reason given" : it.reason();
                 }
                 default -> {}
             }
+        }
+        if (skipped == null && record != null && record.endedNanos() == Long.MAX_VALUE) {
+            heal = Heal.NOT_LIFTED;
+            to = end;
         }
         evidence.removeIf(String::isEmpty);
         String hit = cut.isEmpty() ? String.join(", ", nodes) : cut;
@@ -306,7 +353,32 @@ public record Timeline(
                 hit.isEmpty() ? impaired : hit,
                 effective,
                 Lists.first(evidence, MAX_PROBES),
-                skipped);
+                skipped,
+                readSteps(events, end),
+                heal);
+    }
+
+    /// Pairs each injection with its lift. A lift names only the nodes that have returned, and steps may overlap.
+    private static List<Step> readSteps(List<NemesisEvent> events, long end) {
+        List<Step> steps = new ArrayList<>();
+        List<NemesisEvent.FaultInjected> inForce = new ArrayList<>();
+        for (NemesisEvent event : events) {
+            if (event instanceof NemesisEvent.FaultInjected injected) {
+                inForce.add(injected);
+            } else if (event instanceof NemesisEvent.FaultLifted lifted && !inForce.isEmpty()) {
+                NemesisEvent.FaultInjected ended =
+                        inForce.stream()
+                                .filter(injected -> injected.nodes().containsAll(lifted.nodes()))
+                                .findFirst()
+                                .orElse(inForce.getFirst());
+                inForce.remove(ended);
+                steps.add(new Step(ended.nodes(), ended.timeNanos(), lifted.timeNanos()));
+            }
+        }
+        inForce.forEach(
+                injected -> steps.add(new Step(injected.nodes(), injected.timeNanos(), end)));
+        steps.sort(Comparator.comparingLong(Step::inForceNanos));
+        return steps;
     }
 
     /// A fault of the leader may hit another node, if it waits for a moment or its plan fixes the node. Then it is named

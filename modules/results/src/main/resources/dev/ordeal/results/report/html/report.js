@@ -1,8 +1,11 @@
+/// <reference path="../../page/blocks.js" />
+/// <reference path="view-address.js" />
 "use strict";
 /** What the sections of a report share: the run, building blocks, and the time that is shown. */
 const page = (() => {
   const run = JSON.parse(document.querySelector("body > #data").textContent);
   const { root, el, svg, byId, color, count, plural, clip, showTip, hideTip, withTip, badge, pairs, table, sample } = blocks;
+  const template = (id) => /** @type {HTMLTemplateElement} */ (byId(id));
 
   // ---------------------------------------------------------------- the width of texts
   const pen = document.createElement("canvas").getContext("2d");
@@ -22,13 +25,15 @@ const page = (() => {
   const end = Math.max(1, run.endNanos);
   /** Charts leave out the start of the nodes, unless the reader zooms out. */
   const begin = Math.min(run.beginNanos, end - 1);
+  /** @type {[string, number]} its name, and its size in nanoseconds */
   const unit = !run.timed ? ["", 1] : end >= 1e9 ? ["s", 1e9] : end >= 1e6 ? ["ms", 1e6] : end >= 1e3 ? ["µs", 1e3] : ["ns", 1];
   function at(nanos, digits = unit[1] === 1 ? 0 : 3) {
     return run.timed ? (nanos / unit[1]).toFixed(digits) + " " + unit[0] : "event " + nanos.toFixed(0);
   }
   const span = (nanos) => (run.timed ? blocks.span(nanos) : plural(Math.round(nanos), "event"));
-  function ticks(from, to, most) {
-    const rough = (to - from) / Math.max(2, most);
+  /** Round times for an axis of this width in pixels, each with its text. There are at least two. */
+  function ticks(from, to, width) {
+    const rough = (to - from) / Math.max(5, width / 90);
     const power = 10 ** Math.floor(Math.log10(rough));
     const step = [1, 2, 5, 10].map((m) => m * power).find((s) => s >= rough);
     const digits = Math.max(0, -Math.floor(Math.log10(step / unit[1]) + 1e-9));
@@ -37,37 +42,14 @@ const page = (() => {
     return found;
   }
 
-  // ---------------------------------------------------------------- operations (columns, times as differences)
+  // ---------------------------------------------------------------- operations
   const OK = 0, FAILED = 1, UNKNOWN = 2;
   const OUTCOMES = ["ok", "failed", "unknown"];
   const OUTCOME_WORDS = ["ok", "failed: certainly had no effect", "unknown: may have happened, or may yet"];
-  function decode({ operations: c, strings }) {
-    const list = [];
-    let invoked = 0;
-    for (let i = 0; i < c.index.length; i++) {
-      invoked += c.invoked[i];
-      list.push({
-        index: c.index[i], lane: c.lane[i], process: strings[c.process[i]], what: strings[c.what[i]], key: c.key[i],
-        node: strings[c.node[i]], outcome: c.outcome[i], invoked, error: strings[c.error[i]], place: c.place[i], state: strings[c.state[i]],
-        // Below zero: its end is unknown, so it is drawn until the next operation of its client.
-        ended: c.took[i] < 0 ? null : invoked + c.took[i], until: invoked + (c.took[i] < 0 ? -1 - c.took[i] : c.took[i]),
-      });
-    }
-    return list;
-  }
-  const operations = decode(run);
-  let unpacked = null;
-  /** The page draws only some operations of a long history. It may have all of them compressed, for looking them up. */
-  async function allOperations() {
-    const packed = byId("all-operations").content.textContent;
-    if (!packed) return operations;
-    unpacked ??= new Response(new Blob([Uint8Array.from(atob(packed), (letter) => letter.charCodeAt(0))]).stream().pipeThrough(new DecompressionStream("gzip")))
-      .json().then((columns) => decode(columns).map((o) => byIndex.get(o.index) || o));
-    return unpacked;
-  }
+  const store = new OperationStore(run, run.totals.operations, () => template("all-operations").content.textContent);
+  const operations = store.initial;
   const byIndex = new Map(operations.map((o) => [o.index, o]));
-  const lanes = run.lanes.map(() => []);
-  for (const operation of operations) lanes[operation.lane].push(operation);
+  const filter = new RowFilter(store, (o) => [o.what, o.process, o.node, o.answerer, OUTCOMES[o.outcome], o.error].join(" "));
 
   const evidence = [];
   for (const finding of run.findings) {
@@ -82,17 +64,18 @@ const page = (() => {
   }
   const violated = evidence.filter((one) => one.finding.state === "violated");
   violated.concat(evidence.filter((one) => one.finding.state !== "violated")).forEach((one, i) => { one.number = i + 1; });
+  const incidents = run.disturbances.filter((disturbance) => disturbance.kind === "incident");
   const core = new Set(evidence.flatMap((e) => e.core));
 
   // ---------------------------------------------------------------- tooltip
   function describe(o) {
     return [
       o.what,
-      o.process + (o.node ? ", through " + o.node : ""),
-      "called " + at(o.invoked) + (o.ended === null ? ", never answered" : ", answered " + at(o.ended) + " (" + span(o.ended - o.invoked) + ")"),
+      o.process + (o.node ? ", through " + o.node : "") + (o.answerer ? ", answered by " + o.answerer : ""),
+      "called " + at(o.invoked) + (o.completed === null ? ", and the record has no end of it" : `, ${o.outcome === UNKNOWN ? "ended" : "answered"} ${at(o.completed)} (${span(o.completed - o.invoked)})`),
       OUTCOME_WORDS[o.outcome] + (o.error ? ": " + o.error : ""),
       o.place ? "in the order of its key it is number " + count(o.place) + "; the state after it: " + o.state : null,
-      "operation " + o.index + " of the history",
+      "operation #" + o.index + (o.line ? ", called in line " + o.line + " of the history" : ""),
     ];
   }
 
@@ -127,6 +110,12 @@ const page = (() => {
   }
 
   // ---------------------------------------------------------------- header
+  /** Breadcrumbs lead up from `runs/NAME`. The link `latest` is one level higher, and a run that was copied elsewhere has nothing above it. */
+  function correctBreadcrumbs() {
+    if (/\/runs\/[^/]+\/[^/]*$/.test(location.pathname)) return;
+    if (!/\/latest\/[^/]*$/.test(location.pathname)) document.querySelector(".crumbs")?.remove();
+    for (const link of document.querySelectorAll(".crumbs a")) link.setAttribute("href", link.getAttribute("href").replace("../", ""));
+  }
   (() => {
     byId("sentence").classList.toggle("long", byId("sentence").textContent.length > 160);
     const t = run.totals;
@@ -142,7 +131,9 @@ const page = (() => {
     function share(n) { return t.operations && n ? (100 * n / t.operations).toFixed(n === t.operations ? 0 : 1) + " %" : null; }
     byId("tiles").append(...tiles.map(([name, value, more]) => el("div", {}, el("dt", {}, name), el("dd", {}, value, more && el("small", {}, " " + more)))));
     blocks.theme(() => drawAll());
-    byId("raw")?.after(blocks.ifRawFiles("nodes/", byId("raw").content));
+    byId("raw")?.after(blocks.ifRawFiles("nodes/", template("raw").content));
+    document.querySelector(".banner").after(blocks.nextSteps(run.nextSteps));
+    correctBreadcrumbs();
     if (!byId("evidence")) document.querySelector(".skip").remove();
     // The first screen belongs to the cause and the evidence.
     if (byId("cause")) (byId("node-lines") || byId("evidence")).after(byId("tiles"));
@@ -155,21 +146,53 @@ const page = (() => {
   const view = { from: begin, to: end };
   const redraws = [];
   const choice = { operation: null };
-  /** Shows the time of an operation; without one, the whole run. */
-  function choose(operation) {
-    if (!operation) return setView(begin, end);
-    const pad = (operation.until - operation.invoked) * 0.05;
-    setView(operation.invoked - pad, operation.until + pad);
-    choice.operation = operation;
-  }
-  function setView(from, to) {
+  /** The view that the page opens with. */
+  const opening = { from: begin, to: end, onlyEvidence: false };
+  function showOpeningView() {
     choice.operation = null;
-    const least = Math.min(end, Math.max(unit[1] === 1 ? 4 : 1000, end / 5e6));
-    if (to - from < least) { const mid = (from + to) / 2; from = mid - least / 2; to = mid + least / 2; }
-    view.from = Math.max(0, Math.min(from, end - least));
-    view.to = Math.min(end, Math.max(to, least));
+    view.from = opening.from;
+    view.to = opening.to;
+    filter.onlyEvidence = opening.onlyEvidence;
     drawView();
   }
+  /** Whether a time overlaps the view. The whole run includes the start of the nodes, which the charts leave out. */
+  const overlapsView = (from, to) => (to >= view.from || view.from === begin) && (from <= view.to || view.to === end);
+  /** Shows the time of an operation, and what belongs to it. */
+  function choose(operation) {
+    const pad = (operation.until - operation.invoked) * 0.05;
+    filter.onlyEvidence = false;
+    showTime(operation.invoked - pad, operation.until + pad, operation);
+  }
+  /** Shows about this time, with round ends that make a short address. */
+  function setView(from, to) {
+    const step = 10 ** Math.max(0, Math.floor(Math.log10((to - from) / 1000)));
+    filter.onlyEvidence = false;
+    showTime(from === begin ? from : Math.round(from / step) * step, to === end ? to : Math.round(to / step) * step);
+  }
+  function showTime(from, to, operation = null) {
+    choice.operation = operation;
+    const least = Math.min(end, Math.max(unit[1] === 1 ? 4 : 1000, end / 5e6));
+    if (to - from < least) { const mid = (from + to) / 2; from = mid - least / 2; to = mid + least / 2; }
+    view.from = Math.floor(Math.max(0, Math.min(from, end - least)));
+    view.to = Math.ceil(Math.min(end, Math.max(to, least)));
+    changeView();
+  }
+  /** Follows each change that the reader makes. From then on, counts and charts need all operations of a long history. */
+  function changeView() {
+    viewAddress.write();
+    if (store.canUnpack()) store.unpack().then(drawView);
+    drawView();
+  }
+  /** The time of a strike, with a little of what came before and after it. */
+  function timeAround(strike) {
+    const pad = Math.max((strike.to - strike.from) * 0.25, Math.min(end / 50, 1e8));
+    return [Math.max(0, strike.from - pad), strike.to + pad];
+  }
+  function linkToStrike(strike) {
+    const [from, to] = timeAround(strike);
+    return viewAddress.linkToTime(from, to);
+  }
+  const viewAddress = new ViewAddress({ run, view, choice, filter, store, showTime, choose, showOpeningView });
   let pending = false;
   function drawView() {
     if (pending) return;
@@ -206,6 +229,7 @@ const page = (() => {
       mark.style.width = Math.abs(event.clientX - start) + "px";
     });
     stage.addEventListener("pointerup", (event) => {
+      if (event.pointerType === "touch") stage.dispatchEvent(new MouseEvent("pick", event));
       if (start === null) return;
       const box = stage.getBoundingClientRect(), x = scale(box.width);
       const a = x.time(Math.min(start, event.clientX) - box.left), b = x.time(Math.max(start, event.clientX) - box.left);
@@ -223,7 +247,7 @@ const page = (() => {
     return s.fault + (s.where ? " (" + s.where + ")" : "") + ": " + s.effect;
   }
   function strikeTip(s) {
-    return [s.fault, s.where, s.skipped ? "skipped: " + s.skipped : "in force " + at(s.from) + " to " + at(s.to) + " (" + span(s.to - s.from) + ")",
+    return [`strike ${s.id}, ${s.fault}`, s.where, s.skipped ? "skipped: " + s.skipped : `from ${at(s.from)} to ${at(s.to)} (${span(s.to - s.from)}), and ${s.ending}`,
       s.effective === true ? "took effect, as probed" : s.effective === false ? "had no effect when probed" : "its effect was not probed", ...s.evidence.slice(0, 3)];
   }
   const LABEL_CHARACTER_WIDTH = 7.5, LABEL_WIDTH = "✕ evidence 10 and 15 more".length * LABEL_CHARACTER_WIDTH;
@@ -234,7 +258,7 @@ const page = (() => {
       .sort((m, n) => m.px - n.px);
     const labels = [];
     for (const m of marks) {
-      target.append(svg("line", { x1: m.px, x2: m.px, y1: 13, y2: height, stroke: color("violated"), "stroke-width": 1.5, "stroke-dasharray": "5 3" }));
+      target.append(svg("line", { x1: m.px, x2: m.px, y1: 13, y2: height, stroke: color("violated"), "stroke-width": 1.5, "stroke-dasharray": "5 3", "pointer-events": "none" }));
       const before = labels[labels.length - 1];
       // Overlapping labels are merged. One near the right edge is moved to the left, so it needs twice the distance.
       if (before && m.px - before.px < (m.px > x.right - LABEL_WIDTH ? 2 : 1) * LABEL_WIDTH) { before.first = Math.min(before.first, m.first); before.others++; }
@@ -247,13 +271,30 @@ const page = (() => {
     }
   }
   function axis(target, x, y, height) {
-    for (const [t, text] of ticks(view.from, view.to, (x.right - x.left) / 90)) {
+    for (const [t, text] of ticks(view.from, view.to, x.right - x.left)) {
       target.prepend(svg("line", { x1: x(t), x2: x(t), y1: 16, y2: y, stroke: color("grid") }));
       target.append(svg("text", { class: "small", x: x(t), y: y + 15, "text-anchor": "middle" }, text + " " + unit[0]));
     }
   }
 
   // ---------------------------------------------------------------- toolbar and minimap
+  function showSearchBox() {
+    const box = /** @type {HTMLInputElement} */ (byId("find"));
+    box.addEventListener("input", () => {
+      filter.text = box.value;
+      filter.onlyEvidence = false;
+      showTime(view.from, view.to);
+    });
+    addEventListener("keydown", (event) => {
+      if (event.key === "Escape") setView(begin, end);
+      if (event.key === "Enter" && event.target === box && filter.findOperations().length === 1) location.hash = "operation-" + filter.findOperations()[0].index;
+      if (event.key === "/" && event.target !== box && !event.ctrlKey && !event.metaKey) {
+        event.preventDefault();
+        box.focus();
+      }
+    });
+    redraws.push(() => { if (box.value !== filter.text) box.value = filter.text; });
+  }
   function showToolbar() {
     const buttons = document.querySelector("#timeline .buttons");
     const button = (text, action, label) => {
@@ -272,6 +313,7 @@ const page = (() => {
     button("−", () => zoom(2), "Zoom out");
     button("←", () => shift(-0.4), "Earlier");
     button("→", () => shift(0.4), "Later");
+    showSearchBox();
     const box = document.querySelector("#timeline .minimap"), range = document.querySelector("#timeline .range");
     redraws.push(() => {
       // The picture is as wide as the whole run, and its box hides the time before `first`.
@@ -280,6 +322,7 @@ const page = (() => {
       const b = run.steps, all = b.ok.map((n, i) => n + b.failed[i] + b.unknown[i]), most = Math.max(1, ...all), step = b.widthNanos / end * width;
       picture.append(svg("path", { d: "M0," + height + all.map((n, i) => "L" + (i * step).toFixed(1) + "," + (height - n / most * 20).toFixed(1) + "H" + ((i + 1) * step).toFixed(1)).join("") + "V" + height + "Z", fill: color("ok"), "fill-opacity": 0.3 }));
       for (const s of run.strikes) if (s.from !== null) picture.append(svg("rect", { x: s.from / end * width, width: Math.max(2, (s.to - s.from) / end * width), y: 2, height: 5, fill: color(kindOf(s.fault)) }));
+      for (const s of incidents) picture.append(svg("rect", { x: s.from / end * width, width: Math.max(2, (s.to - s.from) / end * width), y: 0, height, fill: color("undecided"), "fill-opacity": 0.35 }));
       for (const one of seen) picture.append(svg("rect", { x: one.to / end * width - 1, width: 2.5, y: 0, height, fill: color("violated") }));
       picture.append(svg("rect", { x: view.from / end * width + 1, width: Math.max(3, (view.to - view.from) / end * width - 2), y: 1, height: height - 2, fill: "none", stroke: color("ink"), "stroke-width": 1.5, rx: 3 }));
       picture.addEventListener("click", (event) => {
@@ -304,7 +347,7 @@ const page = (() => {
     stage.classList.add("chart");
     const drawn = blocks.chart(stage, title + "; the figures stand in the text report", sets[0].points.map((p) => p.x), sets.map((s) => ({ ...s, values: s.points.map((p) => p.y) })), {
       log: type === "logarithmic", format, gutter, right: RIGHT, at: (x) => at(x, 2),
-      ticks: (from, to, width) => ticks(from, to, width / 90).map(([value, text]) => [value, text + " " + unit[0]]),
+      ticks: (from, to, width) => ticks(from, to, width).map(([value, text]) => [value, text + " " + unit[0]]),
       under(plot) {
         const g = plot.ctx, area = plot.bbox, x = (t) => plot.valToPos(t, "x", true);
         g.save();
@@ -314,6 +357,8 @@ const page = (() => {
           g.globalAlpha = 0.1; g.fillStyle = color(kindOf(s.fault));
           g.fillRect(x(s.from), area.top, Math.max(1, x(s.to) - x(s.from)), area.height);
         }
+        g.globalAlpha = 0.25; g.fillStyle = color("undecided");
+        for (const s of incidents) g.fillRect(x(s.from), area.top, Math.max(1, x(s.to) - x(s.from)), area.height);
         g.globalAlpha = 1; g.strokeStyle = color("violated"); g.lineWidth = 1.5 * devicePixelRatio; g.setLineDash([5, 3]);
         for (const one of evidence) {
           if (one.to === null || one.finding.state !== "violated") continue;
@@ -349,9 +394,11 @@ const page = (() => {
       const far = last && where.to - where.from > end / 20;
       const from = far ? last.invoked : where.from, to = far ? Math.min(last.until, last.invoked + end / 20) : where.to;
       const pad = run.strikes.length ? Math.min(20e9, end / 8) : (to - from) * 4;
-      view.from = Math.max(0, from - pad);
-      view.to = Math.min(end, to + pad);
+      opening.from = Math.floor(Math.max(0, from - pad));
+      opening.to = Math.ceil(Math.min(end, to + pad));
     }
+    address.follow(() => viewAddress.restore());
+    viewAddress.restore();
     drawAll();
     let timer = 0;
     addEventListener("resize", () => { clearTimeout(timer); timer = setTimeout(drawAll, 80); });
@@ -359,10 +406,10 @@ const page = (() => {
   }
 
   const page = {
-    run, el, svg, color, widthOf, fit, count, plural, clip, begin, end, unit, at, span, ticks, OK, FAILED, UNKNOWN, OUTCOMES, operations, lanes, evidence,
+    run, el, svg, color, widthOf, fit, count, plural, clip, begin, end, unit, at, span, ticks, OK, FAILED, UNKNOWN, OUTCOMES, operations, evidence, incidents,
     core, showTip, hideTip, withTip, describe, fresh, hatch, sample, sampleBar, outcomeBar, kindOf, badge, pairs, table, pictures,
     view, choice, choose, redraws, setView, drawView, scale, strikeWords, strikeTip, violations, axis, timePanel, chart, section,
-    drawSections, allOperations,
+    drawSections, store, filter, opening, overlapsView, changeView, timeAround, linkToStrike,
   };
   return page;
 })();

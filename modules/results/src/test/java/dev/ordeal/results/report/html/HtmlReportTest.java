@@ -13,6 +13,7 @@ import dev.ordeal.checker.history.Result;
 import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.Guidance;
 import dev.ordeal.results.report.Page;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.SampleRun;
@@ -32,6 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("landing")
 final class HtmlReportTest {
+    /// The scripts of a page apart from those of its sections.
+    private static final int SHARED_SCRIPTS = 10;
+
     @TempDir Path results;
 
     private Page page(SampleRun.Shape shape) throws IOException {
@@ -41,7 +45,8 @@ final class HtmlReportTest {
         Reports.write(
                 run,
                 run.facts(),
-                ReportedRun.in(run, run.facts(), history, SampleRun.nodes(run), judgement));
+                ReportedRun.in(run, run.facts(), history, SampleRun.nodes(run), judgement),
+                Guidance.NONE);
         return new Page(Files.readString(run.report()), history, judgement);
     }
 
@@ -67,8 +72,7 @@ final class HtmlReportTest {
                 .contains(" read k")
                 .contains("was acknowledged");
         assertThat(evidence.path("operations")).hasSize(3);
-        List<Integer> inPage = new java.util.ArrayList<>();
-        page.data().path("operations").path("index").forEach(i -> inPage.add(i.asInt()));
+        List<Integer> inPage = page.listOperations();
         for (JsonNode operation : evidence.path("operations")) {
             assertThat(inPage).contains(operation.asInt());
             assertThat(page.text())
@@ -87,22 +91,20 @@ final class HtmlReportTest {
     void valuesOfTheHistoryAreInert() throws IOException {
         Page page = page(SampleRun.Shape.small().withStaleReads().withOddValues());
         assertThat(page.history().operations().toString()).contains("</script><img src=x onerror");
-        // The page's own markup has no image, and these scripts: data, charts, building blocks,
-        // findings, the
-        // report, one for each section, and the one that draws them.
+        // The page's own markup has no image, and no script but its data and our own.
         assertThat(page.html()).doesNotContainPattern("(?i)<img");
         assertThat(Page.ELEMENT_OF_SCRIPT.matcher(page.html()).results())
-                .hasSize(6 + page.data().path("sections").size());
-        assertThat(page.data().path("strings").toString()).contains("</script><img src=x");
+                .hasSize(1 + SHARED_SCRIPTS + page.data().path("sections").size());
+        assertThat(page.data().at("/operations/what").toString()).contains("</script><img src=x");
         assertThat(page.text()).contains("&lt;/script&gt;&lt;img src=x onerror=&quot;");
         assertThat(page.html()).doesNotContain("\u202e");
-        assertThat(page.data().path("strings").toString()).contains("\\\\u202e ]]>");
+        assertThat(page.data().at("/operations/what").toString()).contains("\\\\u202e ]]>");
     }
 
     @Test
     void aValueThatLooksLikeAPlaceOfTheTemplateStaysAValue() throws IOException {
         Page page = page(SampleRun.Shape.small().withOddValues());
-        assertThat(page.data().path("strings").toString()).contains("@TITLE@ $1 \\\\u003c");
+        assertThat(page.data().at("/operations/what").toString()).contains("@TITLE@ $1 \\\\u003c");
     }
 
     @Test
@@ -128,7 +130,7 @@ final class HtmlReportTest {
                 run++;
             }
         }
-        assertThat(run).isEqualTo(5 + page.data().path("sections").size());
+        assertThat(run).isEqualTo(SHARED_SCRIPTS + page.data().path("sections").size());
         assertThat(page.text()).doesNotContainPattern("(?i)(src|href)\\s*=\\s*[\"']?(https?:)?//");
         assertThat(page.html()).doesNotContain("sourceMappingURL");
     }
@@ -167,8 +169,7 @@ final class HtmlReportTest {
             }
         }
         assertThat(counted).isEqualTo(page.history().size());
-        List<Integer> inPage = new java.util.ArrayList<>();
-        page.data().path("operations").path("index").forEach(i -> inPage.add(i.asInt()));
+        List<Integer> inPage = page.listOperations();
         page.data()
                 .path("findings")
                 .get(1)

@@ -61,6 +61,8 @@ final class CoveredStrikesTest {
                 where,
                 isEffective,
                 List.of(),
-                null);
+                null,
+                List.of(),
+                Timeline.Heal.HEALED);
     }
 }

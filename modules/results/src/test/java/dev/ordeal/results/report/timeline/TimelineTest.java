@@ -106,6 +106,63 @@ final class TimelineTest {
                         "started; on disk it found term 1, a vote for n1, a log up to index 17 of term 1");
     }
 
+    /// A kill of two nodes takes a second, no probe confirms its heal, and the record ends during a pause.
+    private static final String SLOW_KILL =
+            """
+            {"time":1000000000,"process":"nemesis","type":"info","f":"strike-start","value":{"id":1,"hitsLeader":false}}
+            {"time":2000000000,"process":"nemesis","type":"info","f":"kill","value":{"strike":1,"phase":"strike","fault":"kill all","nodes":["n1","n2"]}}
+            {"time":3000000000,"process":"nemesis","type":"info","f":"kill","value":{"strike":1,"phase":"heal","fault":"kill all","nodes":["n1","n2"]}}
+            {"time":3500000000,"process":"nemesis","type":"info","f":"kill","value":{"strike":1,"phase":"healed","fault":"kill all","healed":false,"evidence":"n1 is silent"}}
+            {"time":4000000000,"process":"nemesis","type":"info","f":"pause","value":{"strike":2,"phase":"strike","fault":"pause one","nodes":["n2"]}}
+            {"time":5000000000,"process":"nemesis","type":"info","f":"incident","value":{"kind":"engine-lost","from":4500000000,"to":5000000000,"sentence":"the engine is gone"}}
+            """;
+
+    private static NodeTimelines lead(String node, long term, long fromNanos, Timeline timeline) {
+        List<NodeEvent> events =
+                List.of(
+                        new NodeEvent.Role(1, fromNanos, "leader", term, node),
+                        new NodeEvent.Started(2, 3000 * MS, term, node, 0, 0));
+        return NodeTimelines.of(new NodeStreams(node, List.of(), events, List.of()), 0, timeline);
+    }
+
+    @Test
+    void aNodeLeadsNeitherBesideItsSuccessorNorWhileItIsBeingKilled() {
+        Timeline timeline = Timeline.of(TinyRun.history(folder, SLOW_KILL));
+        List<RoleLanes.Lane> lanes =
+                RoleLanes.of(
+                        List.of(lead("n1", 1, 0, timeline), lead("n2", 2, 600 * MS, timeline)),
+                        timeline);
+
+        assertThat(lanes.getFirst().spans())
+                .startsWith(
+                        new NodeTimelines.Span("leader", 1, 1, 0, 600 * MS),
+                        new NodeTimelines.Span("deposed leader", 1, 1, 600 * MS, 1000 * MS),
+                        new NodeTimelines.Span(
+                                NodeTimelines.GOING_DOWN, 0, 1, 1000 * MS, 2000 * MS),
+                        new NodeTimelines.Span(NodeTimelines.DOWN, 0, 1, 2000 * MS, 3000 * MS));
+        assertThat(lanes.getLast().pauses())
+                .containsExactly(new RoleLanes.Pause(2, 4000 * MS, 5000 * MS));
+        assertThat(RoleLanes.ofSightings(List.of(new Timeline.Leader("n2", 2, 600 * MS)), timeline))
+                .containsExactly(new RoleLanes.SeenLeader("n2", 600 * MS, 1000 * MS));
+    }
+
+    @Test
+    void aStrikeIsCalledHealedOnlyIfTheRecordSaysSo() {
+        History history = TinyRun.history(folder, SLOW_KILL);
+        Timeline timeline = Timeline.of(history);
+
+        assertThat(timeline.strikes())
+                .extracting(Timeline.Strike::ends)
+                .containsExactly(
+                        "strike 1, kill all, is lifted, but no probe confirms that it has healed",
+                        "strike 2, pause one, is still in force when the record ends");
+        assertThat(Disturbance.allIn(history, timeline))
+                .extracting(Disturbance::sentence)
+                .containsExactly(
+                        "the engine is gone",
+                        "no probe confirmed that strike 1, kill all, had healed: n1 is silent");
+    }
+
     @Test
     void aClientThatTookANewProcessNumberStaysInItsLane() {
         History history =

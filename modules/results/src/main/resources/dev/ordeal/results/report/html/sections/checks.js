@@ -11,7 +11,7 @@
     ["", "", "", "", "number"]));
   function into(box, part) { if (part) box.append(part); return box; }
   for (const f of data.filter((g) => g.keys.length > 1)) {
-    body.append(el("details", { open: f.keys.some((k) => k[1] === "undecided") }, el("summary", {}, f.check + ", key by key"),
+    body.append(el("details", { open: f.keys.some((k) => k[1] === "undecided") }, el("summary", {}, f.check + ", key by key" + (f.keysLeftOut ? `: ${f.keys.length} of ${page.count(f.keys.length + f.keysLeftOut)}` : "")),
       table(null, ["Key", "Verdict", "Operations", "Decided by", "Why this engine", "Took"], f.keys.map((k) => [el("b", {}, k[0]), badge(k[1]), ...k.slice(2)]), ["", "", "number", "", "", "number"])));
   }
   const more = data.filter((f) => f.more);

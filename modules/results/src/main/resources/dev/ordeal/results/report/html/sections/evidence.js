@@ -3,6 +3,7 @@
     run, el, svg, color, widthOf, fit, count, plural, end, unit, at, span, OK, FAILED, UNKNOWN, OUTCOMES, operations, evidence, withTip, describe,
     sample, sampleBar, outcomeBar, kindOf, badge, table, pictures, setView, strikeWords, strikeTip,
   } = page;
+  const MAX_AROUND = 400;
   const cases = data.map((i) => run.findings[i]);
   if (!cases.some((f) => f.state === "violated")) body.parentElement.querySelector("h2").textContent = "How far the checker got";
   for (const finding of cases) {
@@ -31,7 +32,7 @@
       const hasExcerpt = first && one.core.length && document.getElementById("node-lines");
       if (logged.length && !hasExcerpt) block.append(el("h4", {}, "What the nodes wrote to their logs"), table(null, ["Node", "Line"], logged.map((f) => [f.node, el("code", {}, f.what)]), ["time"]));
       if (one.factsLeftOut) block.append(el("p", { class: "hint" }, "and " + plural(one.factsLeftOut, "record") + " more, all in verdict.json"));
-      if (one.unknownOutcomes.length) block.append(el("h4", {}, "The nodes' records of operations without a response"), el("ul", { class: "reasons" }, one.unknownOutcomes.map((f) => el("li", {}, f))));
+      if (one.unknownOutcomes.length) block.append(el("h4", {}, "The nodes' records of operations with an unknown outcome"), el("ul", { class: "reasons" }, one.unknownOutcomes.map((f) => el("li", {}, f))));
       if (one.order) block.append(longestOrder(one));
     }
     if (finding.evidenceLeftOut) body.append(el("p", { class: "hint" }, "and " + plural(finding.evidenceLeftOut, "more piece") + " of evidence in verdict.json"));
@@ -70,11 +71,11 @@
   function operationsInvolved(one) {
     const nodes = one.core.some((o) => o.node);
     return table("The operations involved, in the order they were called. The numbers are those in the picture.",
-      ["No.", "Operation", "Called by", ...(nodes ? ["Through"] : []), "Called", "Answered", "Outcome", "In the history"],
+      ["No.", "Operation", "Called by", ...(nodes ? ["Through"] : []), "Called", "Ended", "Outcome", "In the history"],
       one.core.slice().sort((a, b) => a.invoked - b.invoked).map((o, i) => [
-        String(i + 1), el("b", { style: "display:inline-block;min-width:11em" }, o.what), o.process, ...(nodes ? [o.node || "–"] : []), at(o.invoked, digitsFor(one)),
-        o.ended === null ? "never" : at(o.ended, digitsFor(one)) + " (" + span(o.ended - o.invoked) + ")",
-        OUTCOMES[o.outcome] + (o.error ? ": " + o.error : ""), el("a", { href: "#operation-" + o.index }, "#" + o.index)]),
+        String(i + 1), el("b", { style: "display:inline-block;min-width:11em" }, o.what), o.process, ...(nodes ? [(o.node || "–") + (o.answerer ? ", answered by " + o.answerer : "")] : []), at(o.invoked, digitsFor(one)),
+        o.completed === null ? "not in the record" : at(o.completed, digitsFor(one)) + " (" + span(o.completed - o.invoked) + ")",
+        OUTCOMES[o.outcome] + (o.error ? ": " + o.error : ""), [el("a", { href: "#operation-" + o.index }, "operation #" + o.index), o.line ? ", line " + o.line : ""]]),
       ["", "", "", ...(nodes ? [""] : []), "time", "time", "", "number"]);
   }
 
@@ -101,7 +102,7 @@
       el("span", {}, sample((s) => s.append(svg("rect", { x: 2, y: 2, width: 22, height: 8, rx: 3, fill: color("ok"), stroke: color("violated"), "stroke-width": 2.5 }))), one.finding.state === "violated" ? "red frame and number: proves the violation" : "red frame and number: where it stopped"),
       el("span", {}, sampleBar(OK), "answered ok"),
       one.core.concat(around).some((o) => o.outcome === FAILED) ? el("span", {}, sampleBar(FAILED), "failed, no effect") : null,
-      one.core.concat(around).some((o) => o.outcome === UNKNOWN) ? el("span", {}, sampleBar(UNKNOWN), "no response: may take effect at any later time") : null,
+      one.core.concat(around).some((o) => o.outcome === UNKNOWN) ? el("span", {}, sampleBar(UNKNOWN), "unknown outcome: may take effect at any later time") : null,
       one.arrows.length ? el("span", {}, sample((s) => s.append(arrow(1, 6, 25, 6))), "answered before the other was called" + (one.order ? ", so it must come first" : "")) : null,
       el("span", {}, "A bar begins at the call and ends at the response. Long gaps are drawn shorter; the numbers above them are the real times."));
     let withOthers = around.length > 0 && around.length <= 16;
@@ -109,7 +110,7 @@
       const box = el("input", { type: "checkbox" });
       box.checked = withOthers;
       box.addEventListener("change", () => { withOthers = box.checked; draw(); });
-      caption.append(el("label", {}, box, " other operations on the same key meanwhile (" + count(around.length) + ")"));
+      caption.append(el("label", {}, box, " other operations on the same key meanwhile (" + countAround(around) + ")"));
     }
     if (run.operations.index.length) {
       const show = el("button", { type: "button" }, "Show in the run");
@@ -123,9 +124,14 @@
     figure.append(stage, caption);
     pictures.push(draw);
     function draw() {
-      stage.replaceChildren(lanePicture(one, ordered, withOthers ? around.slice(0, 400) : [], Math.max(300, stage.clientWidth || 1000)));
+      stage.replaceChildren(lanePicture(one, ordered, withOthers ? around.slice(0, MAX_AROUND) : [], Math.max(300, stage.clientWidth || 1000)));
     }
     return figure;
+  }
+
+  /** Of a long history, the page opens with only the operations near the evidence. */
+  function countAround(around) {
+    return (around.length > MAX_AROUND ? MAX_AROUND + " of " : "") + (run.density ? "at least " : "") + count(around.length);
   }
 
   /** Shortens an operation in its middle, because its result is what proves something. */

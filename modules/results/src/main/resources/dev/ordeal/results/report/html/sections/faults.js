@@ -3,18 +3,38 @@
     run, el, svg, color, widthOf, fit, end, at, span, withTip, fresh, hatch, kindOf, view, redraws, scale, strikeTip, violations,
     axis, timePanel,
   } = page;
+  const MAX_LISTED = 40;
+  const leaders = data.leaders || [];
+  const hasRole = (role) => data.nodes.some((node) => node.spans.some((s) => s.role === role));
+  const box = (paint) => (s) => s.append(svg("rect", { x: 1, y: 1, width: 24, height: 10, rx: 2, ...paint() }));
+  const deposedPaint = () => ({ fill: color("leader"), "fill-opacity": 0.15, stroke: color("leader"), "stroke-dasharray": "3 2" });
+  const stoppingPaint = () => ({ fill: color("kill"), "fill-opacity": 0.12, stroke: color("kill"), "stroke-dasharray": "2 2" });
   const roleSamples = [
-    [(s) => s.append(svg("rect", { x: 1, y: 1, width: 24, height: 10, rx: 2, fill: color("leader") })), "leader, with its term"],
+    [box(() => ({ fill: color("leader") })), "leader, with its term"],
+    hasRole("deposed leader") && [box(deposedPaint), "deposed leader"],
     [(s) => s.append(svg("rect", { x: 1, y: 3, width: 24, height: 6, fill: hatch(s, color("candidate")), stroke: color("candidate") })), "candidate"],
     [(s) => s.append(svg("line", { x1: 1, x2: 25, y1: 6, y2: 6, stroke: color("follower"), "stroke-width": 2 })), "follower"],
+    data.nodes.some((node) => node.pauses.length) && [box(() => ({ fill: color("ink") })), "paused"],
+    hasRole("being stopped") && [box(stoppingPaint), "being stopped"],
     [(s) => s.append(svg("path", { d: "M9 2l8 8M17 2l-8 8", stroke: color("kill"), "stroke-width": 2 })), "not running"],
   ];
   const stage = timePanel(body, [
-    run.strikes.length ? [(s) => s.append(svg("rect", { x: 1, y: 1, width: 24, height: 10, rx: 2, fill: color("partition"), "fill-opacity": 0.22, stroke: color("partition") })), "fault that took effect (✓)"] : null,
-    run.strikes.some((s) => s.effective !== true) ? [(s) => s.append(svg("rect", { x: 1, y: 1, width: 24, height: 10, rx: 2, fill: "none", stroke: color("partition"), "stroke-dasharray": "3 2" })), "fault without proven effect"] : null,
+    run.strikes.length ? [box(() => ({ fill: color("partition"), "fill-opacity": 0.22, stroke: color("partition") })), "fault that took effect (✓)"] : null,
+    run.strikes.some((s) => s.effective !== true) ? [box(() => ({ fill: "none", stroke: color("partition"), "stroke-dasharray": "3 2" })), "fault without proven effect"] : null,
+    run.disturbances.length ? [box(() => ({ fill: color("undecided"), "fill-opacity": 0.35 })), "⚠ " + [...new Set(run.disturbances.map((d) => d.kind))].join(", ")] : null,
     ...(data.nodes.length ? roleSamples : [])]);
-  if (!data.nodes.length && !data.leaders.length) body.append(el("p", { class: "hint" }, "This record does not say which node led."));
-  const bare = !data.nodes.length && !run.strikes.length && !data.phases.length && !data.leaders.length;
+  // The stage captures the pointer, so its events do not name the strike.
+  stage.addEventListener("pick", (event) => {
+    const time = document.elementFromPoint(event.clientX, event.clientY)?.closest("[data-time]")?.getAttribute("data-time");
+    if (time) page.setView(...time.split(",").map(Number));
+  });
+  const zoomsTo = (period) => ({ class: "zooms", "data-time": String(page.timeAround(period)) });
+  const strikeList = body.appendChild(el("p", { class: "hint strikes" }));
+  if (!data.nodes.length && !leaders.length) body.append(el("p", { class: "hint" }, "This record does not say which node led."));
+  for (const node of data.nodes.filter((each) => each.spansLeftOut)) {
+    body.append(el("p", { class: "hint" }, `The lane of ${node.name} ends at ${at(node.spans.at(-1).toNanos)}: its ${page.count(node.spansLeftOut)} later states are only in nodes/${node.name}/events.jsonl.`));
+  }
+  const bare = !data.nodes.length && !run.strikes.length && !data.phases.length && !leaders.length && !run.disturbances.length;
   stage.hidden = bare;
   if (!run.strikes.length) body.append(el("p", { class: "hint" }, "No fault was struck in this run."));
   if (!bare) redraws.push(() => {
@@ -22,6 +42,7 @@
     const picture = svg("svg", { width, role: "img", "aria-label": "Faults, leaders and nodes over time; the list below has the same data" });
     const clipId = fresh("clip");
     const body = svg("g", { "clip-path": "url(#" + clipId + ")" }), labels = svg("g", {});
+    const unnamed = [];
     let y = 18;
     const visible = (from, to) => to >= view.from && from <= view.to;
     const name = (text, center, bold) => labels.append(svg("text", { x: x.left - 10, y: center + 4, "text-anchor": "end", "font-size": 12.5, "font-weight": bold ? 650 : 400 }, fit(text, x.left - 14, 12.5, bold ? 650 : 400)));
@@ -37,9 +58,19 @@
       });
       y += 24;
     }
+    for (const kind of new Set(run.disturbances.map((d) => d.kind))) {
+      name("⚠ " + kind.split(" ").at(-1), y + 10, true);
+      for (const d of run.disturbances.filter((each) => each.kind === kind && visible(each.from, each.to))) {
+        const a = Math.max(x.left - 4, x(d.from)), w = Math.max(6, Math.min(x.right + 4, x(d.to)) - a);
+        const group = svg("g", zoomsTo(d), svg("rect", { x: a, y, width: w, height: 20, rx: 3, fill: color("undecided"), "fill-opacity": 0.35, stroke: color("undecided") }));
+        if (w > 40) group.append(svg("text", { x: a + 6, y: y + 14, "font-size": 12 }, fit(d.sentence, w - 10, 12)));
+        body.append(withTip(group, [d.kind, d.sentence, at(d.from) + " to " + at(d.to)]));
+      }
+      y += 24;
+    }
     const kinds = [...new Set(run.strikes.map((s) => s.fault.split(/[ :]/)[0]))];
     for (const kind of kinds) {
-      const rows = [];
+      const rows = [], labelEnds = [];
       for (const s of run.strikes) {
         if (s.fault.split(/[ :]/)[0] !== kind) continue;
         let row = rows.findIndex((to) => to <= s.from);
@@ -47,11 +78,17 @@
         rows[row] = s.to;
         if (!visible(s.from, s.to)) continue;
         const a = Math.max(x.left - 4, x(s.from)), b = Math.min(x.right + 4, x(s.to)), w = Math.max(3, b - a), top = y + row * 24, ink = color(kindOf(s.fault));
-        const group = svg("g", {}, svg("rect", { x: a, y: top, width: w, height: 20, rx: 3, fill: s.effective === true ? ink : "transparent", "fill-opacity": 0.22, stroke: ink, "stroke-dasharray": s.effective === true ? null : "4 3" }));
+        const group = svg("g", zoomsTo(s), svg("rect", { x: a, y: top, width: w, height: 20, rx: 3, fill: s.effective === true ? ink : "transparent", "fill-opacity": 0.22, stroke: ink, "stroke-dasharray": s.effective === true ? null : "4 3" }));
         const sign = s.skipped ? "skipped" : s.effective === true ? "✓" : s.effective === false ? "no effect" : "?";
-        const words = [s.fault + (s.where ? " (" + s.where + ") " : " ") + sign, s.fault.slice(kind.length + 1) + " " + sign, sign].map((t) => t.trim());
+        const words = [s.fault + (s.where ? " (" + s.where + ") " : " ") + sign, s.fault.slice(kind.length + 1) + " " + sign].map((t) => t.trim());
         const fits = words.find((t) => widthOf(t, 12) + 10 < w);
+        // A short bar has only the number of its strike, which the list below explains.
         if (fits) group.append(svg("text", { x: a + 6, y: top + 14, "font-size": 12 }, fits));
+        else unnamed.push(s);
+        if (!fits && a + w / 2 - widthOf(String(s.id), 10) / 2 > (labelEnds[row] ?? -Infinity)) {
+          group.append(svg("text", { x: a + w / 2, y: top + 14, "font-size": 10, "text-anchor": "middle" }, String(s.id)));
+          labelEnds[row] = a + w / 2 + widthOf(String(s.id), 10) / 2 + 2;
+        }
         body.append(withTip(group, strikeTip(s)));
       }
       name(kind, y + 10, true);
@@ -84,48 +121,50 @@
       });
       y += 26;
     }
-    const leaders = data.nodes.length ? [] : data.leaders;
+    /** Draws a state as a bar that hides what is below it, with the first of its labels that fits. */
+    function stateBar({ fromNanos, toNanos }, paint, ink, labels, tip) {
+      if (!visible(fromNanos, toNanos)) return;
+      const a = Math.max(x.left - 3, x(fromNanos)), w = Math.max(2, Math.min(x.right + 3, x(toNanos)) - a), place = { x: a, y: y + 1, width: w, height: 18, rx: 3 };
+      const group = svg("g", {}, svg("rect", { ...place, fill: color("surface") }), svg("rect", { ...place, ...paint }));
+      const fits = labels.find((t) => widthOf(t, 12, 600) + 2 < w);
+      if (fits) group.append(svg("text", { x: a + w / 2, y: y + 14, "text-anchor": "middle", "font-size": 12, "font-weight": 600, style: "fill:" + color(ink) }, fits));
+      body.append(withTip(group, [tip[0], at(fromNanos) + " to " + at(toNanos) + " (" + span(toNanos - fromNanos) + ")", ...tip.slice(1)]));
+    }
     if (leaders.length) {
       name("seen to lead", y + 10, true);
-      leaders.forEach((l, i) => {
-        const to = i + 1 < leaders.length ? leaders[i + 1].atNanos : end;
-        if (!visible(l.atNanos, to) || !l.leader) return;
-        roleSpan(l.leader, l.atNanos, to, y);
-      });
+      for (const seen of leaders) stateBar(seen, { fill: color("leader") }, "surface", [seen.leader], [seen.leader + " was seen to lead"]);
       y += 26;
     }
-    function roleSpan(text, from, to, top) {
-      const a = Math.max(x.left - 3, x(from)), b = Math.min(x.right + 3, x(to));
-      const group = svg("g", {}, svg("rect", { x: a, y: top + 1, width: Math.max(2, b - a), height: 18, rx: 3, fill: color("leader") }));
-      const fits = [text, text.replace("leader, ", ""), text.replace(/.*term /, "")].find((t) => widthOf(t, 12, 600) + 9 < b - a);
-      if (fits) group.append(svg("text", { x: a + 6, y: top + 14, "font-size": 12, "font-weight": 600, style: "fill:" + color("surface") }, fits));
-      body.append(withTip(group, [text, at(from) + " to " + at(to) + " (" + span(to - from) + ")"]));
+    function drawState(node, s) {
+      if (!visible(s.fromNanos, s.toNanos)) return;
+      const title = node.name + ": " + s.role + (s.term ? " of term " + s.term : ""), life = "life " + s.incarnation, term = String(s.term);
+      const a = Math.max(x.left - 3, x(s.fromNanos)), w = Math.max(2, Math.min(x.right + 3, x(s.toNanos)) - a);
+      const thinBar = (shape) => body.append(withTip(svg("g", {}, svg("rect", { x: a, y: y + 1, width: w, height: 18, fill: "transparent" }), shape),
+        [title, at(s.fromNanos) + " to " + at(s.toNanos) + " (" + span(s.toNanos - s.fromNanos) + ")", life]));
+      switch (s.role) {
+        case "leader": return stateBar(s, { fill: color("leader") }, "surface", ["leader, term " + term, "term " + term, term], [title, life]);
+        case "deposed leader": return stateBar(s, deposedPaint(), "leader", ["deposed, term " + term, "deposed", term], [title, "It has not stepped down, but another node leads a later term.", life]);
+        case "being stopped": return stateBar(s, stoppingPaint(), "kill", [s.role], [title, "It recorded nothing more, and was gone by the end of this time."]);
+        case "not running": return stateBar(s, { fill: hatch(body, color("kill"), -45, 7), "fill-opacity": 0.35, stroke: color("kill"), "stroke-opacity": 0.6 }, "kill", ["✕"], [title]);
+        case "follower": return thinBar(svg("line", { x1: a, x2: a + w, y1: y + 10, y2: y + 10, stroke: color("follower"), "stroke-width": 2 }));
+        default: return thinBar(svg("rect", { x: a, y: y + 6, width: w, height: 8, fill: hatch(body, color("candidate")), stroke: color("candidate") }));
+      }
     }
     for (const node of data.nodes) {
       name(node.name, y + 10, true);
       labels.append(svg("line", { x1: x.left, x2: x.right, y1: y + 22, y2: y + 22, stroke: color("grid") }));
-      for (const s of node.spans) {
-        if (!visible(s.fromNanos, s.toNanos)) continue;
-        const a = Math.max(x.left - 3, x(s.fromNanos)), b = Math.min(x.right + 3, x(s.toNanos)), w = Math.max(1, b - a);
-        const lines = [node.name + ": " + s.role + (s.term ? " of term " + s.term : ""), at(s.fromNanos) + " to " + at(s.toNanos) + " (" + span(s.toNanos - s.fromNanos) + ")", s.role === "not running" ? null : "life " + s.incarnation];
-        if (s.role === "leader") roleSpan("leader, term " + s.term, s.fromNanos, s.toNanos, y);
-        else if (s.role === "not running") {
-          const group = svg("g", {}, svg("rect", { x: a, y: y + 3, width: w, height: 14, fill: hatch(body, color("kill"), -45, 7), "fill-opacity": 0.35, stroke: color("kill"), "stroke-opacity": 0.6 }));
-          if (w > 16) group.append(svg("path", { d: "M" + (a + w / 2 - 4) + " " + (y + 6) + "l8 8m0 -8l-8 8", stroke: color("kill"), "stroke-width": 2 }));
-          body.append(withTip(group, lines));
-        } else if (s.role === "follower") {
-          body.append(withTip(svg("g", {}, svg("rect", { x: a, y: y + 2, width: w, height: 16, fill: "transparent" }), svg("line", { x1: a, x2: a + w, y1: y + 10, y2: y + 10, stroke: color("follower"), "stroke-width": 2 })), lines));
-        } else {
-          body.append(withTip(svg("rect", { x: a, y: y + 6, width: Math.max(2, w), height: 8, fill: hatch(body, color("candidate")), stroke: color("candidate") }), lines));
-        }
-      }
-      for (const s of run.strikes) {
-        if (!s.nodes.includes(node.name) || kindOf(s.fault) !== "pause" || !visible(s.from, s.to)) continue;
-        const a = Math.max(x.left - 3, x(s.from)), b = Math.min(x.right + 3, x(s.to));
-        body.append(withTip(svg("rect", { x: a, y: y + 1, width: Math.max(2, b - a), height: 18, fill: hatch(body, color("pause"), 90, 8), "fill-opacity": 0.5, stroke: color("pause"), "stroke-dasharray": "4 3" }), [node.name + " paused", ...strikeTip(s)]));
-      }
+      // A pause hides the role, and the end of the process hides the pause.
+      const isDown = (s) => s.role === "being stopped" || s.role === "not running";
+      node.spans.filter((s) => !isDown(s)).forEach((s) => drawState(node, s));
+      for (const pause of node.pauses) stateBar(pause, { fill: color("ink"), stroke: color("surface") }, "surface", ["paused", "‖"], [node.name + ": paused", "by strike " + pause.strike]);
+      node.spans.filter(isDown).forEach((s) => drawState(node, s));
       y += 23;
     }
+    for (const d of page.incidents) {
+      body.append(svg("rect", { x: x(d.from), y: 16, width: Math.max(1, x(d.to) - x(d.from)), height: y - 16, fill: color("undecided"), "fill-opacity": 0.2, "pointer-events": "none" }));
+    }
+    strikeList.replaceChildren(...unnamed.sort((a, b) => a.from - b.from).slice(0, MAX_LISTED).map((s) => el("a", { href: page.linkToStrike(s) }, el("b", {}, String(s.id)), " " + s.fault + (s.effective === true ? "" : ` (${s.effect})`))),
+      unnamed.length > MAX_LISTED ? `and ${page.count(unnamed.length - MAX_LISTED)} more: zoom in` : "");
     violations(body, x, y);
     picture.append(svg("defs", {}, svg("clipPath", { id: clipId }, svg("rect", { x: x.left, y: 0, width: x.right - x.left, height: y + 2 }))), labels, body);
     axis(picture, x, y);

@@ -1,8 +1,10 @@
 (body, data, page) => {
   const {
-    run, el, svg, color, fit, count, plural, clip, unit, ticks, OK, FAILED, UNKNOWN, OUTCOMES, operations, lanes, core, showTip, hideTip, describe,
+    run, el, svg, color, fit, count, plural, unit, ticks, OK, FAILED, UNKNOWN, OUTCOMES, store, filter, core, showTip, hideTip, describe,
     outcomeBar, kindOf, view, redraws, drawView, scale, timePanel,
   } = page;
+  /** More operations in the view are drawn as shades. */
+  const MAX_BARS = 25000;
   if (!run.lanes.length) {
     body.append(el("p", { class: "hint" }, "The history has no operations."));
     return;
@@ -10,32 +12,30 @@
   const stage = timePanel(body, [
     [(s) => outcomeBar(s, OK, 1, 2, 24, 8), "ok"],
     [(s) => s.append(svg("rect", { x: 1, y: 6, width: 24, height: 4, fill: color("failed") })), "failed (half height)"],
-    [(s) => outcomeBar(s, UNKNOWN, 1, 2, 24, 8), "unknown (fades out)"],
+    [(s) => outcomeBar(s, UNKNOWN, 1, 2, 24, 8), "unknown (fades out after its end)"],
     core.size ? [(s) => s.append(svg("rect", { x: 2, y: 2, width: 22, height: 8, fill: color("ok"), stroke: color("violated"), "stroke-width": 2.5 })), "evidence"] : null,
     run.density ? [(s) => [0.25, 0.5, 1].forEach((o, i) => s.append(svg("rect", { x: 1 + i * 8, y: 2, width: 8, height: 8, fill: color("ok"), "fill-opacity": o * 0.6 }))), "shade: how many operations"] : null]);
   const hint = el("p", { class: "hint" });
-  let wanted = -1;
-  if (run.keys.length > 1) {
-    const choice = el("select", { "aria-label": "Key to show" }, el("option", { value: -1 }, run.density ? "all keys" : "all " + run.keys.length + " keys"), run.keys.map((k, i) => el("option", { value: i }, "key " + clip(k, 40))));
-    choice.addEventListener("change", () => { wanted = Number(choice.value); drawView(); });
-    body.parentElement.querySelector(".legend").append(choice);
-  }
   body.append(hint);
-  if (run.density) {
-    hint.textContent = "This history has " + plural(run.totals.operations, "operation") + "; the page holds " + count(operations.length) + " of them as bars (those near the evidence, and all or a sample of those without a response) and the rest as shades. history.jsonl has all of them.";
-  }
   const canvas = el("canvas", { role: "img", "aria-label": "Operations of each client over time; the text report has counts and latencies" });
   stage.append(canvas);
   const n = run.lanes.length, row = n <= 8 ? 22 : n <= 16 ? 16 : n <= 28 ? 9 : 5;
   const top = 4, height = top + n * row + 22;
   canvas.style.height = height + "px";
-  let x = scale(1000), hovered = null;
-  function first(list, t) { // first operation of a lane that may still be visible at t
-    let low = 0, high = list.length;
-    while (low < high) { const mid = (low + high) >> 1; if (list[mid].invoked < t) low = mid + 1; else high = mid; }
-    return Math.max(0, low - 3);
+  let x = scale(1000), hovered = null, bars = [];
+  const inView = (operations) => operations.filter((o) => o.until >= view.from && o.invoked <= view.to);
+  /** Chooses the bars. Those of `faint` are the background of a search, and shades stand for the operations without a bar. */
+  function chooseBars() {
+    const all = inView(store.loaded), hasShades = !store.isComplete() || all.length > MAX_BARS;
+    const some = hasShades ? inView(store.initial) : all;
+    hint.textContent = hasShades && !filter.isSearching()
+      ? `Of the run's ${plural(store.total, "operation")}, only those near the evidence and all or a sample of the unknown ones are bars here; the others are shades. `
+        + (store.isComplete() || store.canUnpack() ? "Zoom in to see each." : "The history's file has all of them.") : "";
+    return filter.isSearching() ? { faint: some, strong: inView(filter.findOperations()), hasShades } : { faint: [], strong: some, hasShades };
   }
   function draw() {
+    const { faint, strong, hasShades } = chooseBars();
+    bars = faint.concat(strong);
     const width = stage.clientWidth || 1000, ratio = Math.min(3, devicePixelRatio || 1);
     x = scale(width);
     canvas.width = Math.round(width * ratio);
@@ -47,7 +47,7 @@
     g.font = "12px " + font;
     const floor = top + n * row;
     g.textAlign = "center";
-    for (const [t, text] of ticks(view.from, view.to, (x.right - x.left) / 90)) {
+    for (const [t, text] of ticks(view.from, view.to, x.right - x.left)) {
       g.fillStyle = grid; g.fillRect(x(t), top, 1, floor - top);
       g.fillStyle = muted; g.fillText(text + " " + unit[0], x(t), floor + 15);
     }
@@ -67,42 +67,40 @@
       if (s.from === null || s.skipped) continue;
       g.globalAlpha = 0.09; g.fillStyle = color(kindOf(s.fault)); g.fillRect(x(s.from), top, Math.max(1, x(s.to) - x(s.from)), floor - top);
     }
-    if (run.density) {
+    g.globalAlpha = 0.25; g.fillStyle = color("undecided");
+    for (const s of page.incidents) g.fillRect(x(s.from), top, Math.max(1, x(s.to) - x(s.from)), floor - top);
+    if (hasShades) {
       const d = run.density;
       for (let i = 0; i < n; i++) {
         for (let b = Math.max(0, Math.floor(view.from / d.widthNanos)); b < d.lanes[i].length && b * d.widthNanos < view.to; b++) {
           const many = d.lanes[i][b];
           if (!many) continue;
-          g.globalAlpha = 0.12 + 0.45 * many / d.most; g.fillStyle = inks[OK];
+          g.globalAlpha = filter.isSearching() ? 0.06 : 0.12 + 0.45 * many / d.most; g.fillStyle = inks[OK];
           g.fillRect(x(b * d.widthNanos), top + i * row + 2, Math.max(1, x((b + 1) * d.widthNanos) - x(b * d.widthNanos)), row - 4);
         }
       }
     }
     const h = row - (row > 8 ? 6 : 2), pad = (row - h) / 2;
     const marks = [];
-    for (let i = 0; i < n; i++) {
-      const list = lanes[i];
-      let labelEnd = -1;
-      for (let j = first(list, view.from); j < list.length && list[j].invoked <= view.to; j++) {
-        const o = list[j], a = x(o.invoked), b = x(o.until), w = Math.max(1.2, b - a), y = top + i * row + pad;
-        if (b < x.left && o.outcome !== UNKNOWN) continue;
-        g.globalAlpha = wanted >= 0 && o.key !== wanted ? 0.12 : w < 3 ? 0.75 : 0.95;
-        if (o.outcome === FAILED) { g.fillStyle = inks[1]; g.fillRect(a, y + h / 2, w, h / 2); }
-        else if (o.outcome === UNKNOWN) {
-          const until = Math.min(x.right, b + 26), paint = g.createLinearGradient(Math.max(a, x.left - 50), 0, Math.max(until, a + 1), 0);
-          paint.addColorStop(0, inks[2]); paint.addColorStop(0.5, inks[2]); paint.addColorStop(1, "transparent");
-          g.fillStyle = paint; g.fillRect(a, y, Math.max(2, until - a), h);
-        } else { g.fillStyle = inks[0]; g.fillRect(a, y, w, h); }
-        if (core.has(o)) marks.push([a, y, w, h]);
-        if (row >= 16 && w > 44 && g.globalAlpha > 0.5 && a > labelEnd) {
-          const text = fit(o.what, w - 8, 11);
-          g.globalAlpha = 1; g.fillStyle = o.outcome === FAILED ? ink : color("surface"); g.textAlign = "left"; g.font = "11px " + font;
-          g.fillText(text, Math.max(a, x.left) + 4, y + h / 2 + 4);
-          g.font = "12px " + font;
-          labelEnd = a + 10;
-        }
+    const labelEnds = run.lanes.map(() => -Infinity);
+    bars.forEach((o, i) => {
+      const a = x(o.invoked), b = x(o.until), w = Math.max(1.2, b - a), y = top + o.lane * row + pad;
+      g.globalAlpha = i < faint.length ? 0.12 : w < 3 ? 0.75 : 0.95;
+      if (o.outcome === FAILED) { g.fillStyle = inks[1]; g.fillRect(a, y + h / 2, w, h / 2); }
+      else if (o.outcome === UNKNOWN) {
+        // It is solid while its client waited, and then fades, because it may take effect later.
+        const end = Math.min(x.right, a + w), paint = g.createLinearGradient(end, 0, end + 20, 0);
+        paint.addColorStop(0, inks[2]); paint.addColorStop(1, "transparent");
+        g.fillStyle = paint; g.fillRect(a, y, end + 20 - a, h);
+      } else { g.fillStyle = inks[0]; g.fillRect(a, y, w, h); }
+      if (core.has(o)) marks.push([a, y, w, h]);
+      if (row >= 16 && w > 44 && i >= faint.length && a > labelEnds[o.lane]) {
+        const text = fit(o.what, w - 8, 11);
+        g.globalAlpha = 1; g.fillStyle = o.outcome === FAILED ? ink : color("surface"); g.textAlign = "left"; g.font = "11px " + font;
+        g.fillText(text, Math.max(a, x.left) + 4, y + h / 2 + 4);
+        labelEnds[o.lane] = a + 10;
       }
-    }
+    });
     g.globalAlpha = 1;
     for (const [a, y, w, h2] of marks) { g.strokeStyle = red; g.lineWidth = 2.5; g.strokeRect(a - 1.5, y - 1.5, Math.max(5, w + 3), h2 + 3); }
     if (hovered) {
@@ -114,25 +112,21 @@
   function operationAt(event) {
     const box = canvas.getBoundingClientRect(), px = event.clientX - box.left, i = Math.floor((event.clientY - box.top - top) / row);
     let best = null, least = 7;
-    if (i >= 0 && i < n) {
-      for (const o of lanes[i]) {
-        const a = x(o.invoked), b = x(o.until);
-        if (a > px + 7) break;
-        const away = px < a ? a - px : px > b ? px - b : 0;
-        if (away < least || (away === 0 && least === 0)) { best = o; least = away; }
-      }
+    for (const o of bars) {
+      if (o.lane !== i) continue;
+      const a = x(o.invoked), b = x(o.until), away = px < a ? a - px : px > b ? px - b : 0;
+      if (away <= least) { best = o; least = away; }
     }
     return best;
   }
   const pick = (event) => { const operation = operationAt(event); if (operation) page.choose(operation); };
   stage.addEventListener("pick", pick);
-  canvas.addEventListener("pointerup", (event) => { if (event.pointerType === "touch") pick(event); });
-  canvas.addEventListener("pointermove", (event) => {
+  blocks.onHover(canvas, (event) => {
     if (event.buttons) return;
     const best = operationAt(event);
     if (best !== hovered) { hovered = best; drawView(); }
     if (best) showTip(event, describe(best)); else hideTip();
   });
-  canvas.addEventListener("pointerleave", () => { hideTip(); if (hovered) { hovered = null; drawView(); } });
+  canvas.addEventListener("pointerleave", () => { if (hovered) { hovered = null; drawView(); } });
   redraws.push(draw);
 }

@@ -1,151 +1,180 @@
-(body, data, page) => {
-  const { run, el, svg, at, count, plural, clip, operations, core, view, redraws, choice, choose, OUTCOMES } = page;
+// @ts-check
+/// <reference path="../report.js" />
+/**
+ * The list of all that happened in the time that is shown, and the count of what the search box finds.
+ *
+ * @param {HTMLElement} body
+ * @param {{ nodes: string[], rows: Row[], gaps: { kind: string, node: string, from: number, to: number, text: string }[], leftOut: string[] }} data
+ * @param {typeof page} report
+ */
+(body, data, report) => {
+  const { run, el, svg, at, count, plural, core, view, redraws, choice, filter, store, OUTCOMES } = report;
   const STEP = 300, LANE = 16, MAX_LANES = 12, CONTEXT = 2;
-  const KINDS = { operation: "operations", message: "messages", noise: "handshakes and polling", log: "logs", disk: "disk", fault: "faults", node: "node states" };
 
-  function rowsOf(o) {
-    const row = { kind: "operation", node: o.node, operation: o.index, evidence: core.has(o) };
-    const outcome = OUTCOMES[o.outcome] + (o.error ? ": " + o.error : "");
-    const begins = { ...row, at: o.invoked, text: `#${o.index} begins: ${o.what}` + (o.ended === null ? ` (${outcome})` : "") };
-    return o.ended === null ? [begins] : [begins, { ...row, at: o.ended, text: `#${o.index} ends: ${outcome}` }];
-  }
+  /** @type {(a: Row, b: Row) => number} */
   const byTime = (a, b) => a.at - b.at;
-  const rows = operations.flatMap(rowsOf).concat(data.rows).sort(byTime);
-  const machines = [...new Set([...data.nodes, ...rows.flatMap((row) => [row.node, row.to])])].filter(Boolean)
-    .sort((a, b) => (b === "clients") - (a === "clients") || a.localeCompare(b, "en", { numeric: true }));
-  const hasLanes = machines.length <= MAX_LANES && rows.some((row) => row.to);
+  const machines = [...new Set([...data.nodes, ...store.initial.map((o) => o.node), ...data.rows.flatMap((row) => [row.node, row.to])])].filter(Boolean)
+    .sort((a, b) => Number(b === "clients") - Number(a === "clients") || a.localeCompare(b, "en", { numeric: true }));
+  const hasLanes = machines.length <= MAX_LANES && data.rows.some((row) => row.to);
+  const hasEvidence = run.findings.some((finding) => finding.state === "violated") && (core.size > 0 || data.rows.some((row) => row.evidence));
+  report.opening.onlyEvidence = hasEvidence;
 
   // ---------------------------------------------------------------- filters
   const service = el("select", { id: "by-service" }, el("option", { value: "" }, "all"), machines.map((name) => el("option", { value: name }, name)));
-  const search = el("input", { id: "by-text", type: "search", placeholder: "words (press /)" });
-  const hasEvidence = run.findings.some((finding) => finding.state === "violated") && rows.some((row) => row.evidence);
-  const onlyEvidence = el("input", { id: "only-evidence", type: "checkbox", checked: hasEvidence });
-  const kinds = new Map(Object.keys(KINDS).filter((kind) => kind === "operation" || rows.some((row) => row.kind === kind)).map((kind) => [kind, el("input", { id: "show-" + kind, type: "checkbox", checked: kind !== "noise" })]));
-  const controls = el("div", { class: "controls", id: "log-lines" }, el("label", {}, "Service ", service), el("label", {}, "Text ", search),
-    [...kinds].map(([kind, box]) => el("label", {}, box, " " + KINDS[kind])), hasEvidence ? el("label", {}, onlyEvidence, " only the evidence") : null);
-  controls.addEventListener("input", (event) => {
-    if (event.target === search) onlyEvidence.checked = false;
-    showRows();
+  const onlyEvidence = el("input", { id: "only-evidence", type: "checkbox" });
+  const kinds = new Map(Object.keys(RowFilter.KINDS).filter((kind) => kind === "operation" || data.rows.some((row) => row.kind === kind))
+    .map((kind) => [kind, el("input", { id: "show-" + kind, type: "checkbox" })]));
+  const controls = el("div", { class: "controls" }, el("label", {}, "Service ", service),
+    [...kinds].map(([kind, box]) => el("label", {}, box, " " + RowFilter.KINDS[kind])), hasEvidence ? el("label", {}, onlyEvidence, " only the evidence") : null);
+  controls.addEventListener("input", () => {
+    filter.service = service.value;
+    filter.kinds = Object.keys(RowFilter.KINDS).filter((kind) => kinds.get(kind)?.checked ?? RowFilter.DEFAULT_KINDS.includes(kind));
+    filter.onlyEvidence = onlyEvidence.checked;
+    report.changeView();
   });
-  addEventListener("keydown", (event) => {
-    if (event.key === "/" && event.target.type !== "search" && !event.ctrlKey && !event.metaKey) {
-      event.preventDefault();
-      search.focus();
-    }
-  });
-
-  /** A chosen operation brings what was traced to it, also later, and hides what was traced to others. */
-  function isChosen(row) {
-    if (choice.operation && row.operation !== undefined) return row.operation === choice.operation.index;
-    return (row.at >= view.from || view.from === page.begin) && (row.at <= view.to || view.to === page.end);
+  function showFilters() {
+    service.value = filter.service;
+    onlyEvidence.checked = filter.onlyEvidence;
+    for (const [kind, box] of kinds) box.checked = filter.kinds.includes(kind);
   }
-  /** Few operations last long enough to overlap a log line, so each node's nearest lines come with them. Without a log, its states do. */
-  function context() {
+
+  // ---------------------------------------------------------------- what is listed
+  /**
+   * A chosen operation brings what was traced to it, also later, and hides what was traced to others.
+   *
+   * @param {Row} row
+   */
+  function isInView(row) {
+    if (choice.operation && row.operation !== undefined) return row.operation === choice.operation.index;
+    return report.overlapsView(row.at, row.at);
+  }
+  /**
+   * Few operations last long enough to overlap a log line, so each node's nearest lines come with them. Without a log, its states do.
+   *
+   * @returns {Row[]}
+   */
+  function findContext() {
     return machines.flatMap((node) => {
-      const [logs, states] = ["log", "node"].map((kind) => data.rows.filter((row) => row.kind === kind && row.node === node && !isChosen(row)));
+      const [logs, states] = ["log", "node"].map((kind) => data.rows.filter((row) => row.kind === kind && row.node === node && !isInView(row)));
       const lines = logs.length ? logs : states;
       return [...lines.filter((row) => row.at < view.from).slice(-CONTEXT), ...lines.filter((row) => row.at > view.to).slice(0, CONTEXT)];
     }).map((row) => ({ ...row, isContext: true }));
   }
-  function matching() {
-    const words = search.value.toLowerCase().split(/\s+/).filter(Boolean);
-    const inForce = run.strikes.filter((s) => !s.skipped && s.from < view.from && s.to >= view.from)
-      .map((s) => ({ at: s.from, kind: "fault", evidence: hasEvidence, text: "still in force: " + page.strikeWords(s) }));
-    const { operation } = choice, more = operation ? [...context(), ...(operations.includes(operation) ? [] : rowsOf(operation))] : [];
-    return inForce.concat(rows.filter(isChosen), more).sort(byTime).filter((row) => kinds.get(row.kind).checked && (row.evidence || !onlyEvidence.checked)
-      && (!service.value || row.kind === "fault" || row.node === service.value || row.to === service.value)
-      && words.every((word) => [row.node, row.to, row.trouble, row.text].join(" ").toLowerCase().includes(word)));
+  /** @returns {Row[]} the strikes that began before the time that is shown, and reach into it */
+  function findInForce() {
+    return run.strikes.filter((s) => !s.skipped && s.from < view.from && s.to >= view.from)
+      .map((s) => ({ at: s.from, kind: "fault", strike: s.id, evidence: hasEvidence, text: "still in force: " + report.strikeWords(s) }));
+  }
+  /** @returns {Row[]} the gaps in the time that is shown. They may hide a match, so no search leaves them out */
+  function findGaps() {
+    return data.gaps.filter((gap) => !filter.onlyEvidence && filter.shows(gap) && report.overlapsView(gap.from, gap.to)).map((gap) => (
+      { at: Math.max(gap.from, view.from), kind: gap.kind, node: gap.node, isGap: true, text: `Missing from ${at(gap.from)} to ${at(gap.to)}: ${gap.text}` }));
+  }
+  /** @returns {Operation[]} the matches in the whole run */
+  function findOperations() {
+    if (!filter.kinds.includes("operation")) return [];
+    return filter.onlyEvidence ? filter.findOperations().filter((o) => core.has(o)) : filter.findOperations();
+  }
+  /**
+   * Each operation is listed with its end, even if that is outside the time that is shown.
+   *
+   * @param {Operation} o
+   * @returns {Row[]}
+   */
+  function rowsOf(o) {
+    const evidence = core.has(o), outcome = OUTCOMES[o.outcome] + (o.error ? ": " + o.error : "");
+    const begins = { at: o.invoked, kind: "operation", node: o.node, operation: o.index, evidence, text: "begins: " + o.what };
+    if (o.completed === null) return [{ ...begins, text: begins.text + " (the record has no end of it)" }];
+    return [begins, { at: o.completed, kind: "operation", node: o.answerer || o.node, operation: o.index, evidence, text: "ends: " + outcome }];
   }
 
   // ---------------------------------------------------------------- rows
   const list = el("div", { class: "rows", tabindex: 0, role: "group", "aria-label": "What happened in the chosen time" });
-  const status = el("p", { class: "hint", role: "status" });
-  function lanes(row) {
-    const x = (name) => (machines.indexOf(name) + 0.5) * LANE, tip = x(row.to) > x(row.node) ? -5 : 5;
+  const description = el("p", { class: "chosen" });
+  /** @param {Row} row */
+  function drawLanes(row) {
+    /** @param {string} name */
+    const x = (name) => (machines.indexOf(name) + 0.5) * LANE;
+    const tip = x(row.to) > x(row.node) ? -5 : 5;
     return svg("svg", { width: machines.length * LANE, height: 20, "aria-hidden": "true" },
       svg("path", { class: "lanes", d: machines.map((name) => `M${x(name)} 0v20`).join("") }),
       row.node ? svg("circle", { cx: x(row.node), cy: 10, r: 2.5 }) : null,
       row.to ? svg("path", { d: `M${x(row.node)} 10H${x(row.to)}m${tip} -4l${-tip} 4l${tip} 4` }) : null);
   }
-  const line = (row) => el("div", { class: "row " + row.kind + (row.trouble ? " trouble" : "") + (row.evidence ? " evidence" : "") + (row.isContext ? " context" : "") },
-    el("span", { class: "when" }, row.kind === "log" && page.run.lateLogs ? "≈" + at(row.at, 2) : at(row.at, page.unit[1] === 1 ? 0 : 4)), hasLanes ? lanes(row) : null,
-    el("span", { class: "who" }, row.to ? row.node + " → " + row.to : [row.node, ["log", "disk", "fault"].includes(row.kind) && row.kind].filter(Boolean).join(" ")),
-    el("span", { class: "text" }, (row.trouble ? `[${row.trouble}] ` : "") + (row.text || "")));
-  function append(found, from) {
-    list.append(...found.slice(from, from + STEP).map(line));
-    if (found.length <= from + STEP) return;
-    const more = el("button", { type: "button" }, "Show more of the other " + count(found.length - from - STEP));
-    more.addEventListener("click", () => { list.focus(); more.remove(); append(found, from + STEP); });
+  /**
+   * The text of a row, with a link to its operation or its strike.
+   *
+   * @param {Row} row
+   */
+  function drawText(row) {
+    const text = (row.trouble ? `[${row.trouble}] ` : "") + (row.text || "");
+    if (row.kind === "operation") return [el("a", { href: "#operation-" + row.operation }, "#" + row.operation), " " + text];
+    return row.strike === undefined ? text : el("a", { href: report.linkToStrike(run.strikes.find((s) => s.id === row.strike)) }, text);
+  }
+  /** @param {Row} row */
+  function drawRow(row) {
+    const marks = [row.kind, row.trouble && "trouble", row.evidence && "evidence", row.isContext && "context", row.isGap && "gap"];
+    return el("div", { class: "row " + marks.filter(Boolean).join(" ") },
+      el("span", { class: "when" }, row.kind === "log" && run.lateLogs ? "≈" + at(row.at, 2) : at(row.at, report.unit[1] === 1 ? 0 : 4)), hasLanes ? drawLanes(row) : null,
+      el("span", { class: "who" }, row.to ? row.node + " → " + row.to : [row.node, ["log", "disk", "fault"].includes(row.kind) && row.kind].filter(Boolean).join(" ")),
+      el("span", { class: "text" }, drawText(row)));
+  }
+  /**
+   * Appends the next rows, and a button for more. Each click lists four times as many, so that a few reach the last one.
+   *
+   * @param {Row[]} rows
+   * @param {number} listed
+   */
+  function appendRows(rows, listed) {
+    const until = Math.max(STEP, 4 * listed);
+    for (const row of rows.slice(listed, until)) list.append(drawRow(row));
+    if (rows.length <= until) return;
+    const more = el("button", { type: "button", class: "more" }, `Show more: these are ${count(until)} of ${count(rows.length)} rows`);
+    more.addEventListener("click", () => { list.focus(); more.remove(); appendRows(rows, until); });
     list.append(more);
   }
+
+  // ---------------------------------------------------------------- counts
+  /** @type {(operations: number, rows: number) => string} */
+  const formatCounts = (operations, rows) => plural(operations, "operation") + " and " + plural(rows, "other row");
+  /** Stands in place of the counts until the reader asks for all operations of a long history. */
+  function offerToLoad() {
+    const load = el("button", { type: "button" }, "Load all");
+    load.addEventListener("click", () => report.changeView());
+    return [`The list has only ${count(store.loaded.length)} of the run's ${plural(store.total, "operation")} until you zoom or search. `, load];
+  }
+
   function showRows() {
-    const found = matching();
+    const [allOperations, allRows] = [findOperations(), filter.findRows(data.rows)];
+    const operations = allOperations.filter((o) => (choice.operation ? o === choice.operation : report.overlapsView(o.invoked, o.until)));
+    const rows = allRows.filter(isInView), gaps = findGaps();
+    const around = filter.findRows([...findInForce(), ...(choice.operation ? findContext() : [])]);
     list.replaceChildren();
     list.scrollTop = 0;
-    append(found, 0);
-    status.textContent = plural(found.length, "row") + (choice.operation ? ` for #${choice.operation.index}, with the nearest lines of each node in grey` : ` from ${at(view.from)} to ${at(view.to)}`);
+    appendRows([...around, ...gaps].concat(operations.flatMap(rowsOf), rows).sort(byTime), 0);
+
+    const hasOthers = filter.isSearching() && operations.length + rows.length < allOperations.length + allRows.length;
+    const scope = choice.operation ? ` for #${choice.operation.index}` : filter.onlyEvidence ? " of the evidence in this time" : filter.isSearching() ? " match in this time" : " in this time";
+    const lacksOperations = !store.isComplete() && !filter.onlyEvidence && filter.kinds.includes("operation");
+    const counts = [
+      formatCounts(operations.length, rows.length) + scope + (hasOthers ? `; ${formatCounts(allOperations.length, allRows.length)} in the whole run.` : "."),
+      gaps.length ? " Some rows of this time are missing, as the list says." : "",
+      lacksOperations ? ` This page has only ${count(store.loaded.length)} of the run's ${plural(store.total, "operation")}, and counts no others: see the history's file.` : "",
+    ];
+    document.getElementById("found").replaceChildren(...(lacksOperations && store.canUnpack() ? offerToLoad() : counts));
+    description.textContent = choice.operation
+      ? report.describe(choice.operation).filter(Boolean).join(" · ") + ". The nearest lines of each node are grey."
+      : "Choose an operation to see what the nodes logged around it.";
   }
 
-  // ---------------------------------------------------------------- operations to choose from
-  const picker = el("select", { id: "by-operation", size: 5, "aria-label": "Operation to show" });
-  const lookup = el("input", { id: "history", type: "search", "aria-label": "Find an operation", placeholder: "Find an operation: #12, k3, unknown…" });
-  const description = el("p", { class: "chosen" });
-  let searchable = operations;
-  picker.addEventListener("change", () => choose(searchable.find((o) => String(o.index) === picker.value)));
-  picker.addEventListener("keydown", (event) => { if (event.key === "Escape") choose(null); });
-  /** Whole words match first, so that `k1` does not find `k10`. */
-  function find(query) {
-    if (/^#\d+$/.test(query)) return searchable.filter((o) => "#" + o.index === query);
-    const wordsOf = (text) => text.toLowerCase().split(/[\s:,"=[\]]+/).filter(Boolean), words = wordsOf(query);
-    const textOf = (o) => [o.what, o.process, o.node, OUTCOMES[o.outcome], o.error].join(" ").toLowerCase();
-    const partly = searchable.filter((o) => words.every((word) => textOf(o).includes(word)));
-    const wholly = partly.filter((o) => words.every((word) => wordsOf(textOf(o)).includes(word)));
-    return wholly.length ? wholly : partly;
-  }
-  async function lookUp() {
-    searchable = await page.allOperations();
-    const found = showOperations();
-    if (found.length === 1) choose(found[0]);
-  }
-  lookup.addEventListener("input", lookUp);
-  function showOperations() {
-    const option = (o) => el("option", { value: o.index }, `#${o.index} ${clip(o.what, 60)}` + (o.outcome === page.OK ? "" : ` (${OUTCOMES[o.outcome]})`));
-    const query = lookup.value.trim();
-    const found = query ? find(query) : searchable.filter((o) => !core.has(o) && o.until >= view.from && o.invoked <= view.to);
-    const label = (found.length > STEP ? `The first ${STEP} of ` : "") + (query ? plural(found.length, "match", "matches") : count(found.length) + " in this time");
-    picker.replaceChildren(el("option", { value: "" }, "No operation chosen"));
-    if (core.size && !query) picker.append(el("optgroup", { label: "The evidence" }, [...core].sort((a, b) => a.index - b.index).map(option)));
-    picker.append(el("optgroup", { label }, found.slice(0, STEP).map(option)));
-    if (query && searchable.length < run.totals.operations) description.textContent = `This page has only ${count(searchable.length)} of ${plural(run.totals.operations, "operation")}; history.jsonl has all of them.`;
-    return found;
-  }
-
-  // ---------------------------------------------------------------- links into the list
-  function follow(hash) {
-    const index = /^#operation-(\d+)$/.exec(hash)?.[1];
-    if (!index && hash !== "#history" && hash !== "#log-lines") return;
-    for (const [kind, box] of kinds) box.checked = hash === "#log-lines" ? ["log", "node", "fault"].includes(kind) : kind !== "noise";
-    onlyEvidence.checked = false;
-    search.value = "";
-    lookup.value = index ? "#" + index : "";
-    showRows();
-    lookUp().then(() => controls.scrollIntoView());
-  }
-  for (const event of ["load", "hashchange"]) addEventListener(event, () => follow(location.hash));
-  addEventListener("click", (event) => { if (event.target.hash === location.hash) follow(location.hash); });
-
-  body.append(controls, description, el("div", { class: "trace" }, el("div", { class: "lookup" }, lookup, picker), list), status,
-    ...data.leftOut.map((sentence) => el("p", { class: "hint left-out" }, sentence)));
-  let shown = null;
+  body.append(controls, description, el("div", { class: "trace" }, list), ...data.leftOut.map((sentence) => el("p", { class: "hint left-out" }, sentence)));
+  let shown = "";
   redraws.push(() => {
-    const chosen = choice.operation ? String(choice.operation.index) : "", state = [view.from, view.to, chosen].join();
+    // Hovering draws the panels again, which must not reset the list.
+    const state = JSON.stringify([view, choice.operation?.index, filter.text, filter.service, filter.kinds, filter.onlyEvidence, store.loaded.length, store.isUnpacking()]);
     if (state === shown) return;
-    if (shown !== null) onlyEvidence.checked = false;
     shown = state;
-    // The list stays as it is while the arrow keys move through it.
-    if (!chosen || ![...picker.options].some((option) => option.value === chosen)) showOperations();
-    picker.value = chosen;
-    description.textContent = chosen ? page.describe(choice.operation).filter(Boolean).join(" · ") : "Choose an operation to see what the nodes logged around it.";
-    showRows();
+    showFilters();
+    if (store.isUnpacking()) document.getElementById("found").textContent = "Loading all operations…"; else showRows();
   });
 }

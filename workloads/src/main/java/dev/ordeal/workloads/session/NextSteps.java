@@ -1,0 +1,69 @@
+package dev.ordeal.workloads.session;
+
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.record.TriageNotes;
+import dev.ordeal.results.report.NextStep;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Makes the commands that continue the work on a recorded run or a search.
+public final class NextSteps {
+    private static final String TO_REPEAT = "to repeat it";
+
+    private NextSteps() {}
+
+    public static NextStep repeat(RunDirectory run) {
+        return new NextStep(TO_REPEAT, Program.command("replay", run.plan()));
+    }
+
+    public static NextStep repeatSearchWith(String command) {
+        return new NextStep("to repeat the search", command);
+    }
+
+    public static NextStep shrink(RunDirectory run) {
+        return TriageNotes.read(run).shrunk()
+                ? new NextStep("to shrink it further", Program.command("shrink", run.plan()))
+                : new NextStep(
+                        "to find out which faults it needs", Program.command("shrink", run.path()));
+    }
+
+    public static NextStep keep(RunDirectory run) {
+        return new NextStep("to keep it as a regression test", Program.command("keep", run.path()));
+    }
+
+    /// Lists the steps for the reports of a run. One without a violation can only be repeated.
+    static List<NextStep> listFor(RunDirectory run, Judgement judgement) {
+        return judgement.violated().isEmpty() || !Files.exists(run.plan())
+                ? List.of(new NextStep(TO_REPEAT, run.facts().command()))
+                : listForViolation(run);
+    }
+
+    /// Lists the steps for a violated run that has a plan. Their paths are relative if the run is below the working directory,
+    /// because reports are handed on, and an absolute path may name the user.
+    public static List<NextStep> listForViolation(RunDirectory recorded) {
+        Path here = Path.of("").toAbsolutePath();
+        RunDirectory run =
+                recorded.path().startsWith(here) && !recorded.path().equals(here)
+                        ? new RunDirectory(here.relativize(recorded.path()))
+                        : recorded;
+        RunFacts facts = run.facts();
+        List<NextStep> steps = new ArrayList<>();
+        // A Java test prints the command of its build tool.
+        if (RunOrigin.in(run.path()).map(RunOrigin::test).isPresent()
+                && !facts.command().startsWith(Program.name())) {
+            steps.add(new NextStep("to repeat its test", facts.command()));
+        }
+        steps.add(repeat(run));
+        if (!TriageNotes.read(run).minimal()
+                && !facts.cluster().equals(ClusterKind.ATTACH.toString())) {
+            steps.add(shrink(run));
+        }
+        steps.add(keep(run));
+        return steps;
+    }
+}
