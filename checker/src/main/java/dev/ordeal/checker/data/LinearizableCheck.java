@@ -142,7 +142,11 @@ public record LinearizableCheck(
                                 Compared.of(operations, Unit.OPERATION)
                                         .and(parts.size(), Unit.KEY));
         return verdict instanceof Verdict.Valid
-                ? Overlooked.in(history, model, run.state().hasEnd()).applyTo(finding)
+                ? ModelTrial.review(
+                        Overlooked.in(history, model, run.state().hasEnd()).applyTo(finding),
+                        history,
+                        model,
+                        bounds)
                 : finding;
     }
 

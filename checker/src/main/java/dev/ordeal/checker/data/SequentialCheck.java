@@ -67,8 +67,10 @@ public final class SequentialCheck {
         String engine = linearizable ? "linearizability" : "sequential";
         Map<String, Object> figures = Map.of("operations", operations);
         Details details = Details.of(model.name(), engine, time, figures);
-        return new Finding(name, verdict, List.of(), details)
-                .comparing(Compared.of(operations, Unit.OPERATION));
+        Finding finding =
+                new Finding(name, verdict, List.of(), details)
+                        .comparing(Compared.of(operations, Unit.OPERATION));
+        return ModelTrial.review(finding, history, model, bounds);
     }
 
     private static Verdict verdict(Decision decision, int operations, Model<?> model) {

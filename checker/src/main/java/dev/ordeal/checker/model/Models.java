@@ -62,6 +62,9 @@ public final class Models {
 
     /// Whether a model is one of [#all], perhaps with another initial state.
     public static boolean isBuiltIn(Model<?> model) {
+        if (model instanceof StartingByKey wrapper) {
+            return isBuiltIn(wrapper.model());
+        }
         return !(model instanceof StepModel)
                 && model.getClass().getPackageName().equals(Models.class.getPackageName());
     }
