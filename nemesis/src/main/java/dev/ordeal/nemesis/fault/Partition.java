@@ -24,7 +24,9 @@ public record Partition(Shape shape) implements OwnFault {
         /// Two halves reach each other only through one node, which reaches all.
         BRIDGE,
         /// As [#ONE], but new connections fail at once with "no route to host", instead of timing out.
-        NO_ROUTE
+        NO_ROUTE,
+        /// As [#ONE], for a node that does not lead.
+        FOLLOWER
     }
 
     /// It must outlast an election (150 to 300 ms, and a second attempt), and then last until clients use the deposed leader again.
@@ -32,7 +34,12 @@ public record Partition(Shape shape) implements OwnFault {
 
     @Override
     public Traits traits() {
-        Target target = shape == Shape.LEADER ? Target.LEADER : Target.ONE;
+        Target target =
+                switch (shape) {
+                    case LEADER -> Target.LEADER;
+                    case FOLLOWER -> Target.FOLLOWER;
+                    case ONE, HALVES, MAJORITY_RING, ONE_WAY, BRIDGE, NO_ROUTE -> Target.ONE;
+                };
         Set<Control> needs =
                 shape == Shape.NO_ROUTE
                         ? Set.of(Control.CUT, Control.NO_ROUTE)
@@ -42,7 +49,12 @@ public record Partition(Shape shape) implements OwnFault {
 
     @Override
     public boolean mustBeNamed() {
-        return shape == Shape.BRIDGE || shape == Shape.NO_ROUTE;
+        return shape == Shape.BRIDGE || shape == Shape.NO_ROUTE || aimsAtAFollower();
+    }
+
+    @Override
+    public boolean aimsAtAFollower() {
+        return shape == Shape.FOLLOWER;
     }
 
     /// Most replication bugs need a partition.
@@ -59,6 +71,7 @@ public record Partition(Shape shape) implements OwnFault {
                 switch (shape) {
                     case ONE, NO_ROUTE -> choice.around(shuffled.subList(0, Math.min(1, size)));
                     case LEADER -> choice.around(choice.leader().stream().toList());
+                    case FOLLOWER -> choice.around(Target.FOLLOWER.victims(choice));
                     case HALVES -> choice.around(shuffled.subList(0, size / 2));
                     case MAJORITY_RING -> ring(shuffled);
                     case BRIDGE -> bridge(shuffled);

@@ -49,7 +49,7 @@ final class FaultTest {
 
     @Test
     void everyFaultIsReadAsItIsWritten() {
-        assertThat(Faults.all()).hasSize(72).doesNotHaveDuplicates();
+        assertThat(Faults.all()).hasSize(73).doesNotHaveDuplicates();
         for (Fault fault : Faults.all()) {
             assertThat(Faults.parse(fault.text())).isEqualTo(List.of(fault));
         }
@@ -131,7 +131,7 @@ final class FaultTest {
                 .hasMessageStartingWith(
                         "there is no fault \""
                                 + text.replace(",kill", "")
-                                + "\"; choose from partition (one, leader, halves, majority-ring, one-way, bridge, no-route),"
+                                + "\"; choose from partition (one, leader, halves, majority-ring, one-way, bridge, no-route, follower),"
                                 + " kill (one, leader, minority, all, follower), pause (one, leader, follower),"
                                 + " power (one, leader, minority, all, follower, silent),"
                                 + " network (slow, lossy, duplicate, reorder, slow-link, flapping, throttled, reset, late),"

@@ -89,6 +89,20 @@ final class InjectionTest {
     }
 
     @Test
+    void aPartitionOfAFollowerLeavesTheLeaderItsMajority() {
+        NodeId leader = new NodeId("n2");
+        Set<NodeId> isolated = new HashSet<>();
+        for (int seed = 0; seed < SEEDS; seed++) {
+            Injection cut =
+                    resolve(new Partition(Shape.FOLLOWER), nodes(3), Optional.of(leader), seed)
+                            .orElseThrow();
+            nodes(3).stream().filter(cut::centresOn).forEach(isolated::add);
+        }
+
+        assertThat(isolated).containsExactlyInAnyOrder(new NodeId("n1"), new NodeId("n3"));
+    }
+
+    @Test
     void aFollowerIsAnyNodeButTheLeader() {
         Set<NodeId> hit = new HashSet<>();
         for (int seed = 0; seed < SEEDS; seed++) {

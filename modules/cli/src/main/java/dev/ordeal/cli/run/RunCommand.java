@@ -150,7 +150,7 @@ public final class RunCommand extends OrdealCommand {
             completionCandidates = Choices.FaultKinds.class,
             description = {
                 "The faults to inject, separated by commas. A kind such as kill selects all variants that the cluster supports, kill:leader selects one variant, and pause:api targets one service. Default: none.",
-                "partition: one, leader, halves, majority-ring, one-way; only if named: bridge, no-route",
+                "partition: one, leader, halves, majority-ring, one-way; only if named: bridge, no-route, follower",
                 "kill: one, leader, minority, all; only if named: follower (a process crash)",
                 "stop: one, leader, all, rolling (SIGTERM, then a restart)",
                 "upgrade: rolling, all; only if named: rollback (they need --upgrade-from)",
