@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.StepEffect;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -85,7 +86,27 @@ public record Disruptions(List<NodeId> nodes) {
     /// Whether a fault can cause this kind of disruption at a node with this role.
     boolean canCause(Disruption.Kind kind, Role role, Fault fault) {
         NodeId leader = nodes.getFirst();
-        return aimAt(role == Role.LEADER ? leader : nodes.getLast(), fault, Optional.of(leader), 0)
+        return canHit(role == Role.LEADER ? leader : nodes.getLast(), leader, kind, fault);
+    }
+
+    /// Whether these faults can disrupt a node with this role in one of these ways, whichever node leads. A fault at one node cannot.
+    boolean canAlwaysCause(Set<Disruption.Kind> kinds, Role role, List<Fault> faults) {
+        return nodes.stream()
+                .allMatch(leader ->
+                        nodes.stream()
+                                .filter(node -> node.equals(leader) == (role == Role.LEADER))
+                                .anyMatch(victim -> canAnyHit(victim, leader, kinds, faults)));
+    }
+
+    private boolean canAnyHit(
+            NodeId victim, NodeId leader, Set<Disruption.Kind> kinds, List<Fault> faults) {
+        return faults.stream()
+                .anyMatch(fault ->
+                        kinds.stream().anyMatch(kind -> canHit(victim, leader, kind, fault)));
+    }
+
+    private boolean canHit(NodeId victim, NodeId leader, Disruption.Kind kind, Fault fault) {
+        return aimAt(victim, fault, Optional.of(leader), 0)
                 .flatMap(course -> classify(fault, course, Optional.of(leader)))
                 .filter(disruption -> disruption.kind() == kind)
                 .isPresent();

@@ -6,6 +6,7 @@ import dev.ordeal.checker.reach.Premise;
 import dev.ordeal.checker.reach.Probing;
 import dev.ordeal.checker.reach.RequestedFault;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.Failover;
@@ -99,6 +100,23 @@ public final class ProbePlanner {
         };
     }
 
+    /// Whether a premise about a role holds whichever node leads. With `partition:n3`, nobody can promise that it does.
+    private boolean holdsForAnyLeader(Premise premise) {
+        List<Fault> faults = spec.faults();
+        if (faults.stream().noneMatch(AtService.class::isInstance)) {
+            return true;
+        }
+        Set<Kind> cut = EnumSet.of(Kind.CUT);
+        Set<Kind> isolation = EnumSet.of(Kind.CUT, Kind.PAUSE);
+        return switch (premise) {
+            case CUTS_LEADER -> disruptions.canAlwaysCause(cut, Role.LEADER, faults);
+            case CUTS_FOLLOWER -> disruptions.canAlwaysCause(cut, Role.FOLLOWER, faults);
+            case ISOLATES_LEADER -> disruptions.canAlwaysCause(isolation, Role.LEADER, faults);
+            case ISOLATES_FOLLOWER -> disruptions.canAlwaysCause(isolation, Role.FOLLOWER, faults);
+            default -> true;
+        };
+    }
+
     /// Selects a requested fault with which another strike can make an opportunity for this mistake.
     Optional<Fault> selectFaultFor(Mistake mistake) {
         return mistake.premises().stream()
@@ -114,7 +132,7 @@ public final class ProbePlanner {
         ProbePlan probes = scenario.rules().probes();
         Set<Premise> premises = EnumSet.noneOf(Premise.class);
         Stream.of(Premise.values())
-                .filter(premise -> selectFault(premise).isPresent())
+                .filter(premise -> selectFault(premise).isPresent() && holdsForAnyLeader(premise))
                 .forEach(premises::add);
         addIf(hasReplicas, Premise.HAS_REPLICAS, premises);
         addIf(knowsLeader(), Premise.KNOWS_LEADER, premises);
