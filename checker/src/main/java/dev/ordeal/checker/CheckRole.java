@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.nodes.FailedAssertions;
 import dev.ordeal.checker.nodes.Invariants;
 import dev.ordeal.checker.nodes.NodeChecks;
 import dev.ordeal.checker.nodes.NodeFailures;
@@ -41,6 +42,7 @@ public enum CheckRole {
             case NodeFailures.NAME -> NODES;
             case Progress.NAME, OperationProgress.NAME -> PROGRESS;
             case TestCommands.NAME -> TESTS;
+            case FailedAssertions.NAME -> USER;
             case Assumptions.NAME -> ASSUMPTIONS;
             default -> INTERNAL_CHECKS.contains(check) ? INTERNAL : HISTORY;
         };

@@ -15,6 +15,7 @@ import dev.ordeal.checker.judge.RecordCheck;
 import dev.ordeal.checker.linear.Linearizability;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
+import dev.ordeal.checker.nodes.FailedAssertions;
 import dev.ordeal.checker.nodes.Invariants;
 import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.checker.nodes.RepeatedAnswers;
@@ -70,6 +71,7 @@ public final class Judge {
                 findings.add(Finding.undecided(check, String.valueOf(e.getMessage())));
             }
         }
+        FailedAssertions.find(run.history()).ifPresent(findings::add);
         findings.replaceAll(new IncidentReview(run.history())::review);
         findings.sort(Comparator.comparingInt(Judge::rankFinding));
         boolean explain = !run.nodes().isEmpty() && findings.stream().anyMatch(Finding::isViolated);
@@ -110,6 +112,7 @@ public final class Judge {
         return switch (finding.check()) {
             case Assumptions.NAME, RecordCheck.NAME -> 0;
             case NodeFailures.NAME -> finding.verdict() instanceof Verdict.Violated ? 1 : 2;
+            case FailedAssertions.NAME -> 1;
             case Progress.NAME, OperationProgress.NAME -> 3;
             default -> 2;
         };
@@ -146,7 +149,7 @@ public final class Judge {
 
     /// Whether findings have this name, so that no other check can.
     public static boolean isTaken(String name) {
-        return List.of(Assumptions.NAME, RecordCheck.NAME).contains(name)
+        return List.of(Assumptions.NAME, RecordCheck.NAME, FailedAssertions.NAME).contains(name)
                 || new Judge().knows(name);
     }
 

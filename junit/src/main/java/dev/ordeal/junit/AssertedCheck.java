@@ -30,17 +30,17 @@ record AssertedCheck(String name, Consumer<History> assertions) implements Check
             assertions.accept(history);
             return new Verdict.Valid("its assertions hold");
         } catch (AssertionError e) {
-            String message =
-                    e.getMessage() == null
-                            ? "an assertion failed"
-                            : e.getMessage().strip().replaceAll("\\s+", " ");
-            String sentence =
-                    name
-                            + ": "
-                            + (message.length() > MAX_MESSAGE
-                                    ? message.substring(0, MAX_MESSAGE) + "…"
-                                    : message);
+            String sentence = name + ": " + formatMessage(e);
             return new Verdict.Violated(sentence, List.of(new Evidence("", sentence, List.of())));
         }
+    }
+
+    /// Returns the message of a failed assertion as one line of limited length.
+    static String formatMessage(AssertionError failure) {
+        String message =
+                failure.getMessage() == null
+                        ? "an assertion failed"
+                        : failure.getMessage().strip().replaceAll("\\s+", " ");
+        return message.length() > MAX_MESSAGE ? message.substring(0, MAX_MESSAGE) + "…" : message;
     }
 }

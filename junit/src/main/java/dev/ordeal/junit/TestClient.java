@@ -2,6 +2,7 @@ package dev.ordeal.junit;
 
 import dev.ordeal.checker.history.PlainValues;
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.nodes.FailedAssertions;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each client of a run has its own connection and its own thread, so operations may block. One that exceeds the
 /// [timeout][SystemOrdeal#timeout] is interrupted. An exception or a timeout means that the outcome is unknown, and the client then
-/// gets a new connection. Turn off the retries of the library: a repeated write is a second operation, which the history lacks.
+/// gets a new connection. A failed assertion is a violation. Turn off the retries of the library: a repeated write is a second operation, which the history lacks.
 ///
 /// @param <C> the connection; it is closed if it is [AutoCloseable]
 public final class TestClient<C> {
@@ -83,6 +85,11 @@ public final class TestClient<C> {
                     Operation.TRANSFER,
                     Operation.ACQUIRE,
                     Operation.RELEASE);
+
+    /// The packages whose frames stand between an assertion and the code that has made it.
+    private static final Pattern ASSERTION_LIBRARY =
+            Pattern.compile(
+                    "(java|jdk|kotlin|org\\.(junit|opentest4j|assertj|hamcrest|testng)|com\\.google\\.common\\.truth)\\.");
 
     private final Connector<C> connector;
     private final Map<String, Query<C>> operations;
@@ -200,13 +207,23 @@ public final class TestClient<C> {
             Object result;
             try {
                 result = code.apply(connection, operation);
-            } catch (Exception e) {
-                return Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-                                .anyMatch(hadNoEffect)
-                        ? new Completion.Failed(Recorder.error(e))
-                        : new Completion.Unknown(Recorder.error(e));
+            } catch (Exception | AssertionError e) {
+                return toFailure(e);
             }
             return toCompletion(operation, result);
+        }
+
+        private Completion toFailure(Throwable thrown) {
+            List<Throwable> causes =
+                    Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).toList();
+            for (Throwable cause : causes) {
+                if (cause instanceof AssertionError assertion) {
+                    return new Completion.Unknown(describe(assertion));
+                }
+            }
+            return causes.stream().anyMatch(hadNoEffect)
+                    ? new Completion.Failed(Recorder.error(thrown))
+                    : new Completion.Unknown(Recorder.error(thrown));
         }
 
         @Override
@@ -219,6 +236,18 @@ public final class TestClient<C> {
                 }
             }
         }
+    }
+
+    /// Names a failed assertion by the class that has made it. Its line would give the bug another id after each edit.
+    private static String describe(AssertionError assertion) {
+        String place =
+                Stream.of(assertion.getStackTrace())
+                        .map(StackTraceElement::getClassName)
+                        .filter(type -> !ASSERTION_LIBRARY.matcher(type).lookingAt())
+                        .findFirst()
+                        .map(type -> type.substring(type.lastIndexOf('.') + 1))
+                        .orElse("the-test");
+        return FailedAssertions.toError(place, AssertedCheck.formatMessage(assertion));
     }
 
     private static Completion toCompletion(Operation operation, @Nullable Object result) {

@@ -208,6 +208,26 @@ final class TypedTestsIT {
         }
 
         @OrdealTest(seeds = 1)
+        void assertingInOperation(Ordeal ordeal) {
+            describe(ordeal.system(SUMS)).client(readingAtMost(20)).run();
+        }
+
+        @OrdealTest(seeds = 1)
+        void assertingAtStart(Ordeal ordeal) {
+            describe(ordeal.system(SUMS)).client(readingAtMost(-1)).run();
+        }
+
+        private static TestClient<Address> readingAtMost(long limit) {
+            return CLIENT.operation(
+                    "read",
+                    (server, op) -> {
+                        Sum sum = add(server, op.requiredKey(), 0);
+                        assertThat(sum.total()).isLessThanOrEqualTo(limit);
+                        return sum;
+                    });
+        }
+
+        @OrdealTest(seeds = 1)
         void forgetful(Ordeal ordeal) {
             describe(ordeal.system(SUMS))
                     .fault(
@@ -388,6 +408,15 @@ final class TypedTestsIT {
     void aFailedAssertionIsAViolation() {
         assertThat(run("asserting", Map.of()))
                 .contains("seed 1: VIOLATED: is short: Expecting actual");
+    }
+
+    @Test
+    void aFailedAssertionInsideAnOperationIsAViolation() {
+        for (String method : List.of("assertingInOperation", "assertingAtStart")) {
+            assertThat(run(method, Map.of("ordeal.keep", "true")))
+                    .contains("VIOLATED: failed assertion of read in TypedTestsIT$Users: Expecting")
+                    .contains("report: ", "kept in: ");
+        }
     }
 
     @Test

@@ -136,7 +136,9 @@ public final class Progress {
             if (history.outcome(i) == Outcome.OK) {
                 long after = history.returnedNanos(i) - healed;
                 details.put(kind + "AfterNanos", after);
-                if (after > bound) {
+                if (after > bound && !hasAskedLongEnough(history.returnedNanos(i))) {
+                    open.add(describeIdleTime(since));
+                } else if (after > bound) {
                     String took = Descriptions.span(history, after);
                     String allowed = Descriptions.span(history, bound);
                     violated(
@@ -162,6 +164,8 @@ public final class Progress {
             open.add(
                     "the run ended %s after %s, before any %s was answered"
                             .formatted(left, since, kind));
+        } else if (!hasAskedLongEnough(end)) {
+            open.add(describeIdleTime(since));
         } else {
             String never = "no %s was answered in the %s after %s".formatted(kind, left, since);
             findUnaskedNode(kind)
@@ -169,6 +173,26 @@ public final class Progress {
                             node -> open.add("%s, but none was sent to %s".formatted(never, node)),
                             () -> violated(never, unanswered));
         }
+    }
+
+    /// Whether the clients have asked for at least half of the allowed time before this moment. They may have been busy with
+    /// earlier calls, if the plan has few of them and a long timeout, and our own waiting is no evidence against the system.
+    private boolean hasAskedLongEnough(long untilNanos) {
+        return untilNanos - findFirstRequestNanos() >= run.expectations().progressNanos() / 2;
+    }
+
+    /// Finds when the first operation after the healing began.
+    private long findFirstRequestNanos() {
+        return IntStream.range(0, history.size())
+                .mapToLong(history::invokedNanos)
+                .filter(nanos -> nanos >= healed)
+                .min()
+                .orElse(end);
+    }
+
+    private String describeIdleTime(String since) {
+        return "the clients sent nothing in the %s after %s, so progress was not tested: use more clients or a shorter timeout"
+                .formatted(Descriptions.span(history, findFirstRequestNanos() - healed), since);
     }
 
     /// Finds a node that takes operations of this kind and has answered others since the healing, but got none of this kind. It

@@ -102,6 +102,28 @@ class ProgressTest {
         assertThat(judgeWriteRefusedBy("n2")).isInstanceOf(Verdict.Violated.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theTimeInWhichNoClientAskedAccusesNobody(boolean isAnswered) {
+        HistoryBuilder builder = new HistoryBuilder();
+        builder.nemesis(NemesisCodec.read(2 * SECOND, "phase", Map.of("phase", "heal")));
+        builder.invoke(8 * SECOND, 0L, "write", "k", new Result.Value("a"), "n1", null);
+        if (isAnswered) {
+            builder.ok(8 * SECOND, 0L, new Result.Unknown());
+        } else {
+            builder.fail(8 * SECOND, 0L, "not the leader");
+        }
+        builder.nemesis(NemesisCodec.read(9 * SECOND, "phase", Map.of("phase", "end")));
+        Expectations expected = new Expectations(List.of(), 0, 0, 5 * SECOND);
+
+        Verdict verdict =
+                Progress.check(new RunRecord(builder.build(), List.of(), List.of(), expected))
+                        .verdict();
+
+        assertThat(verdict).isInstanceOf(Verdict.Undecided.class);
+        assertThat(verdict.sentence()).startsWith("the clients sent nothing in the 6 s after");
+    }
+
     @Test
     void aClusterThatNeverAnswersReadsIsViolated() {
         Verdict verdict = verdict(4, false);

@@ -178,8 +178,8 @@ public final class Runner {
         }
     }
 
-    /// Fails the run, unless a fault has struck during the start, or a node has had a memory error. Then the failure may be a finding,
-    /// so it is recorded instead.
+    /// Fails the run, unless a fault has struck during the start, an assertion has failed, or a node has had a memory error. Then the
+    /// failure may be a finding, so it is recorded instead.
     private CompletableFuture<Void> handleFailedStart(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null
@@ -187,7 +187,7 @@ public final class Runner {
                         : failure;
         String why = String.valueOf(cause.getMessage());
         Throwable recorded = cause instanceof RunException ? new ClusterException(why) : cause;
-        if (!timetable.strikes().isEmpty()) {
+        if (!timetable.strikes().isEmpty() || clients.hasFailedAssertion) {
             return completedFuture(stop.cutShortBecauseOf(recorded));
         }
         if (FailureOutput.quotesMemoryError(why)) {

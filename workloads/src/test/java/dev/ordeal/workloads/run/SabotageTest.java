@@ -391,6 +391,18 @@ final class SabotageTest {
                 "was answered during");
     }
 
+    /// The start uses up the demands of a shrunk plan.
+    @Test
+    void aPlanWithFewDemandsStillTestsProgress() {
+        Scenario usual = plan("register", "kill:one", 2);
+        Scenario plan = usual.withDemands(usual.plan().demands().subList(0, 2));
+
+        assertValid(runOnce(plan, store -> store.failoverNanos = 20 * SECOND));
+        assertThat(runOnce(plan, store -> store.restartsUntilBroken = 1).judgement.violated())
+                .extracting(Finding::check)
+                .containsExactly("progress");
+    }
+
     @Test
     void aPlanWithoutFinalReadsIsUndecided() {
         Scenario plan = plan("register", "kill", 2);

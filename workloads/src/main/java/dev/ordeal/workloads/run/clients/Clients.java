@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.run.clients;
 
 import dev.ordeal.applicationchecks.declared.DeclaredCheck;
+import dev.ordeal.checker.nodes.FailedAssertions;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Connection;
@@ -75,6 +76,9 @@ public final class Clients implements AutoCloseable {
     public long ok;
     public long failed;
     public long unknown;
+
+    /// Whether an assertion has failed inside one of the user's operations, which is a violation.
+    public boolean hasFailedAssertion;
 
     /// The answers to operations that are not reads. Many systems answer reads before they have recovered.
     long answeredChanges;
@@ -380,6 +384,7 @@ public final class Clients implements AutoCloseable {
             }
             case Completion.Unknown(var why) -> {
                 unknown++;
+                hasFailedAssertion |= FailedAssertions.isError(why);
                 failures.put(call.slot.node(), why);
             }
         }

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.workloads.plan.LoadPlan;
 import dev.ordeal.workloads.run.clients.ClientSlot;
 import dev.ordeal.workloads.run.clients.Clients;
 import dev.ordeal.workloads.run.recording.CallResult;
@@ -28,11 +29,19 @@ final class Demands {
     /// The divisor for longer pauses, where each demand may start a program.
     private static final long PAUSES_OF_KINDS = 5;
 
+    /// Spare demands take their values after those with which a run waits for followers.
+    private static final int FIRST_SPARE_VALUE = 500_000;
+
     private final Workload workload;
     private final Cluster cluster;
     private final Clients clients;
     private final List<Operation> planned;
     private final boolean slowsDown;
+
+    /// The key of the demands that follow the planned ones.
+    private final String spareKey;
+
+    private int spareDemands;
 
     /// The place in the plan. Healing continues where the start ended, so that no value is written twice.
     private int next;
@@ -47,19 +56,30 @@ final class Demands {
             Cluster cluster,
             Clients clients,
             List<Operation> planned,
+            String spareKey,
             boolean slowsDown) {
         this.cluster = cluster;
         this.workload = workload;
         this.clients = clients;
         this.planned = planned;
+        this.spareKey = spareKey;
         this.slowsDown = slowsDown;
     }
 
     /// @param readsFirstUntilNanos until then, a key is changed only after it was read, because a change would hide that the key
     /// had lost its value. Afterwards, changes get their turn in a cluster that answers no reads.
-    Round round(long beganNanos, long readsFirstUntilNanos, Routing routing) {
+    /// @param afterFaults whether spare demands follow the planned ones. A shrunk or edited plan may have none left by then, and
+    /// the time in which nothing is asked would count against the system.
+    Round round(long beganNanos, long readsFirstUntilNanos, boolean afterFaults, Routing routing) {
         changedKey = null;
-        return new Round(beganNanos, readsFirstUntilNanos, routing);
+        return new Round(beganNanos, readsFirstUntilNanos, afterFaults, routing);
+    }
+
+    /// Creates a demand that the plan does not list: a read and a change in turn, or only changes if the workload has no read.
+    private Operation createSpareDemand() {
+        Optional<Operation> read = workload.read(spareKey).filter(any -> spareDemands % 2 == 0);
+        String fresh = LoadPlan.valueAfterHealing(FIRST_SPARE_VALUE + spareDemands++);
+        return read.orElseGet(() -> workload.change(spareKey, fresh));
     }
 
     Optional<String> changedKey() {
@@ -180,12 +200,15 @@ final class Demands {
     final class Round {
         private final long beganNanos;
         private final long readsFirstUntilNanos;
+        private final boolean hasSpares;
         private final Routing routing;
         private final Set<Operation> answeredReads = new HashSet<>();
         private boolean isChanged;
         private long dueNanos = Long.MIN_VALUE;
 
-        private Round(long beganNanos, long readsFirstUntilNanos, Routing routing) {
+        private Round(
+                long beganNanos, long readsFirstUntilNanos, boolean hasSpares, Routing routing) {
+            this.hasSpares = hasSpares;
             this.routing = routing;
             this.beganNanos = beganNanos;
             this.readsFirstUntilNanos = readsFirstUntilNanos;
@@ -197,20 +220,26 @@ final class Demands {
             if (isChanged && !(canRead && answeredReads.isEmpty())) {
                 return true;
             }
-            if (nowNanos >= dueNanos && next < planned.size()) {
+            if (nowNanos >= dueNanos && (next < planned.size() || hasSpares)) {
                 if (slowsDown) {
                     dueNanos = nowNanos + (nowNanos - beganNanos) / PAUSES_PER_ELAPSED_TIME;
                 }
-                Optional<Operation> first =
-                        nowNanos < readsFirstUntilNanos ? missingRead() : Optional.empty();
-                begin(first.orElseGet(() -> planned.get(next++)));
+                begin(takeNext(/* readsFirst= */ nowNanos < readsFirstUntilNanos));
             }
             return false;
         }
 
-        /// A read that must be answered before the next planned demand.
-        private Optional<Operation> missingRead() {
-            Operation demand = planned.get(next);
+        /// Takes the next demand, unless a read must be answered before it.
+        private Operation takeNext(boolean readsFirst) {
+            boolean isPlanned = next < planned.size();
+            Operation demand = isPlanned ? planned.get(next) : createSpareDemand();
+            Optional<Operation> read = readsFirst ? findMissingRead(demand) : Optional.empty();
+            next += isPlanned && read.isEmpty() ? 1 : 0;
+            return read.orElse(demand);
+        }
+
+        /// Finds a read that must be answered before this demand.
+        private Optional<Operation> findMissingRead(Operation demand) {
             if (isRead(demand)) {
                 return Optional.empty();
             }

@@ -74,6 +74,7 @@ public final class Readiness {
                         cluster,
                         clients,
                         plan.demands(),
+                        workload.key(spec.keys()),
                         spec.cluster() != RunSpec.ClusterKind.SIM);
     }
 
@@ -188,6 +189,7 @@ public final class Readiness {
         return now -> {
             NemesisEvent.NodeFailed ended = endedAtStart;
             return (ended != null && now - ended.timeNanos() > LiveCluster.WITHOUT_A_NODE.toNanos())
+                    || clients.hasFailedAssertion
                     || patience.isOver(now);
         };
     }
@@ -255,7 +257,8 @@ public final class Readiness {
         LongPredicate round =
                 workload.own().isPresent()
                         ? demands.ofKinds(began, afterFaults, routing)::advance
-                        : demands.round(began, began + readsFirstNanos, routing)::advance;
+                        : demands.round(began, began + readsFirstNanos, afterFaults, routing)
+                                ::advance;
         return polling.until(isOver, () -> round.test(scheduler.nanos()));
     }
 
