@@ -63,6 +63,7 @@ public final class Tolerance {
                 Stream.concat(Faults.all().stream(), ofSearch(spec))
                         .filter(fault -> !isForApplications(fault) || isAskedFor(system, fault))
                         .filter(fault -> spec.nodes() > 1 || !(fault instanceof Partition))
+                        .filter(fault -> !isRedundant(fault))
                         .flatMap(fault -> borne(system, fault))
                         .toList();
         return LiveClusters.possible(spec.cluster(), system, candidates);
@@ -78,6 +79,11 @@ public final class Tolerance {
                         .filter(fault -> isForApplications(fault) && !isAskedFor(system, fault))
                         .flatMap(fault -> borne(system, fault))
                         .toList());
+    }
+
+    /// Whether a search has a fault only if it is named, because it adds nothing: `partition:one` cuts off followers too.
+    public static boolean isRedundant(Fault fault) {
+        return fault.equals(new Partition(Partition.Shape.FOLLOWER));
     }
 
     private static boolean isForApplications(Fault fault) {

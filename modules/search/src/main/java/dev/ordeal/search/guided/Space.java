@@ -8,7 +8,6 @@ import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
-import dev.ordeal.nemesis.fault.Partition;
 import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Service;
@@ -142,17 +141,11 @@ public record Space(
     /// The faults of a search for which the user names none.
     public static List<Fault> defaultFaults(RunSpec spec) {
         return Stream.concat(
-                        Tolerance.faults(spec).stream().filter(fault -> !isRedundant(fault)),
+                        Tolerance.faults(spec).stream(),
                         isApplication(spec)
                                 ? Tolerance.ofApplications(spec).stream()
                                 : Stream.empty())
                 .toList();
-    }
-
-    /// Whether a search gains nothing from a fault: `partition:one` cuts off followers too.
-    private static boolean isRedundant(Fault fault) {
-        Fault plain = fault instanceof AtService aimed ? aimed.fault() : fault;
-        return plain.equals(new Partition(Partition.Shape.FOLLOWER));
     }
 
     /// The usual number first.
@@ -185,7 +178,7 @@ public record Space(
                         system(),
                         Stream.concat(Faults.all().stream(), Faults.ofSearch().stream())
                                 .filter(fault -> base.nodes() > 1 || !needsOthers(fault))
-                                .filter(fault -> !isRedundant(fault))
+                                .filter(fault -> !Tolerance.isRedundant(fault))
                                 .toList());
         return possible.stream().flatMap(this::whereOff).distinct().toList();
     }
