@@ -313,6 +313,22 @@ final class ApplicationChecksTest {
         assertThat(assumptions().sentence()).contains(sentence);
     }
 
+    @Test
+    void failuresRightAfterAFaultAreExplainedByIt() {
+        NemesisEvent.FaultRef kill = new NemesisEvent.FaultRef(1, "kill", "kill", "", "");
+        enter(RunPhase.LOAD);
+        for (int i = 0; i < 6; i++) {
+            ok("get", "k1");
+        }
+        log.nemesis(
+                new NemesisEvent.FaultInjected(++now, kill, List.of("api"), List.of(), List.of()));
+        log.nemesis(new NemesisEvent.FaultLifted(++now, kill, List.of("api")));
+        fails("get", "HTTP 503", 100);
+        enter(RunPhase.HEAL);
+        ok("get", "k1");
+        assertThat(assumptions().sentence()).contains("tested something");
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "a lease that expires, 1, 5, true, nodes, valid",

@@ -1,5 +1,9 @@
 package dev.ordeal.checker.reach;
 
+import static dev.ordeal.checker.reach.AnswerThresholds.GROUP_SAMPLE;
+import static dev.ordeal.checker.reach.AnswerThresholds.LOAD_SAMPLE;
+import static dev.ordeal.checker.reach.AnswerThresholds.MIN_STALL_NANOS;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,15 +16,6 @@ import java.util.stream.Stream;
 /// or until a slow failover would be over.
 final class HealthyTime {
     static final String ADVICE = "if that node serves no clients, let it refuse them at once";
-
-    /// Fewer calls may all go unanswered by chance, as in a shrunk plan.
-    private static final int SAMPLE = 10;
-
-    /// This many served calls are a test, however many others were declined.
-    private static final int MANY = 100;
-
-    /// Two elections in a row take as long.
-    private static final long MIN_STALL_NANOS = 5_000_000_000L;
 
     /// A time of the load without faults.
     private record Window(Calls calls, long fromNanos, long toNanos) {
@@ -54,13 +49,13 @@ final class HealthyTime {
         Calls calls = load.inAnyOf(windows.stream().map(Window::calls).toList());
         return hardlyServed(calls).isPresent()
                 || Stream.concat(Stream.of(calls), calls.byNodeAndKind().stream())
-                        .anyMatch(group -> isMostlyUnanswered(group, SAMPLE / 2));
+                        .anyMatch(group -> isMostlyUnanswered(group, GROUP_SAMPLE / 2));
     }
 
     /// Whether some node has answered none of many calls, during the whole load.
     boolean hasSilentNode() {
         return load.by(Call::node).values().stream()
-                .anyMatch(calls -> calls.size() >= SAMPLE && !calls.any(Call::isAnswered));
+                .anyMatch(calls -> calls.size() >= GROUP_SAMPLE && !calls.any(Call::isAnswered));
     }
 
     Optional<Obstacle> gap() {
@@ -120,11 +115,12 @@ final class HealthyTime {
     }
 
     private static Optional<Obstacle> unanswered(Calls calls, String name, String advice) {
-        if (!isMostlyUnanswered(calls, SAMPLE)) {
+        if (!isMostlyUnanswered(calls, GROUP_SAMPLE)) {
             return Optional.empty();
         }
         Calls missed = calls.where(call -> !call.isAnswered());
-        boolean isHopeless = missed.size() >= 3 * SAMPLE && 4 * missed.size() > 3 * calls.size();
+        boolean isHopeless =
+                missed.size() >= 3 * GROUP_SAMPLE && 4 * missed.size() > 3 * calls.size();
         return Optional.of(
                 new Obstacle(
                         isHopeless ? Obstacle.Cause.UNRESPONSIVE : Obstacle.Cause.NOT_OBSERVED,
@@ -140,7 +136,7 @@ final class HealthyTime {
     private static Optional<Obstacle> hardlyServed(Calls calls) {
         Calls missed = calls.where(call -> !call.isServed());
         int served = calls.size() - missed.size();
-        if (served >= MANY || missed.size() < 2 * SAMPLE || missed.size() <= 9 * served) {
+        if (missed.size() < LOAD_SAMPLE || !AnswerThresholds.areTooFew(served, missed.size())) {
             return Optional.empty();
         }
         return Optional.of(

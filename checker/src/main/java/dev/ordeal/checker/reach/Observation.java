@@ -1,5 +1,8 @@
 package dev.ordeal.checker.reach;
 
+import static dev.ordeal.checker.reach.AnswerThresholds.FEW_CALLS;
+import static dev.ordeal.checker.reach.AnswerThresholds.STREAK;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -13,12 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// Decides whether the clients could have seen the damage of a strike. Silence during a fault is often correct, so
 /// this looks at the answers before and after it.
 final class Observation {
-    /// This many answers in a row show that a node serves. A trickle of answers among timeouts does not.
-    private static final int STREAK = 5;
-
-    /// Fewer unanswered calls may all have met some other fault.
-    private static final int FEW = 3;
-
     /// The last calls of the load, of one kind, that did not get through.
     ///
     /// @param sinceNanos the last time at which such calls did; [Long#MIN_VALUE] if they never did
@@ -26,7 +23,7 @@ final class Observation {
     private record FinalSilence(long sinceNanos, Calls missed, @Nullable String node) {
         boolean hides(StrikeRecord strike) {
             int inStrike = missed.between(strike.beganNanos(), strike.endedNanos()).size();
-            return sinceNanos < strike.endedNanos() && missed.size() - inStrike >= FEW;
+            return sinceNanos < strike.endedNanos() && missed.size() - inStrike >= FEW_CALLS;
         }
 
         Obstacle toObstacle() {
@@ -100,7 +97,7 @@ final class Observation {
         for (int i = calls.size() - 1; i >= 0; i--) {
             streak = calls.get(i).isAnswered() ? streak + 1 : 0;
             answered += Math.min(streak, 1);
-            if (streak == STREAK || (answered >= FEW && 2 * answered > calls.size() - i)) {
+            if (streak == STREAK || (answered >= FEW_CALLS && 2 * answered > calls.size() - i)) {
                 return calls.get(i + streak - 1).fromNanos();
             }
         }

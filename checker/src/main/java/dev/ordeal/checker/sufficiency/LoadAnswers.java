@@ -1,5 +1,10 @@
 package dev.ordeal.checker.sufficiency;
 
+import static dev.ordeal.checker.reach.AnswerThresholds.FEW_ANSWERS;
+import static dev.ordeal.checker.reach.AnswerThresholds.LOAD_SAMPLE;
+import static dev.ordeal.checker.reach.AnswerThresholds.MANY_ANSWERS;
+import static dev.ordeal.checker.reach.AnswerThresholds.RECOVERY_NANOS;
+
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.events.FaultPeriods;
@@ -11,6 +16,7 @@ import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.progress.OperationProgress;
+import dev.ordeal.checker.reach.AnswerThresholds;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -20,19 +26,9 @@ import java.util.TreeMap;
 /// operation without an answer is *unexplained* unless it overlaps a fault or the recovery from one.
 public final class LoadAnswers {
     private static final String TURNED_AWAY = "turned-away";
-    private static final long RECOVERY_NANOS = 2_000_000_000L;
 
     /// The assumed length of an operation with an unknown outcome, which has no end in the history.
     private static final long UNKNOWN_NANOS = 1_000_000_000L;
-
-    /// This many answers are a test, however many operations got none.
-    private static final int MANY_ANSWERS = 100;
-
-    /// Fewer answers are no test of a large load, even if faults explain the rest.
-    private static final int FEW_ANSWERS = 5;
-
-    /// Fewer operations may all fail by chance, as in a shrunk plan.
-    private static final int SAMPLE = 20;
 
     private static final class Counts {
         int tried;
@@ -150,7 +146,7 @@ public final class LoadAnswers {
                     "every answer of the load was HTTP 401, 403 or 404: check the paths and the credentials");
         }
         int skipped = history.nemesis(LoadEnded.class).mapToInt(LoadEnded::missed).sum();
-        if (all.succeeded == 0 && (all.unexplained > 0 || all.tried + skipped >= SAMPLE)) {
+        if (all.succeeded == 0 && (all.unexplained > 0 || all.tried + skipped >= LOAD_SAMPLE)) {
             return Optional.of(
                     "none of the %s operations of the load succeeded%s"
                             .formatted(all.tried, all.lastError));
@@ -162,7 +158,7 @@ public final class LoadAnswers {
         }
         for (var kind : byKind.entrySet()) {
             Counts counts = kind.getValue();
-            if (counts.answered == 0 && counts.unexplained >= SAMPLE) {
+            if (counts.answered == 0 && counts.unexplained >= LOAD_SAMPLE) {
                 return Optional.of(
                         "none of the %s %s operations of the load succeeded%s"
                                 .formatted(counts.tried, kind.getKey(), counts.lastError));
@@ -173,15 +169,15 @@ public final class LoadAnswers {
 
     /// A system that hangs fails few operations, but keeps the clients busy. So the skipped operations are shared out by the clients' time.
     private boolean hardlyAnswered(int skipped) {
-        if (endsAtOutage && all.tried < SAMPLE) {
+        if (endsAtOutage && all.tried < LOAD_SAMPLE) {
             return false;
         }
         double unexplained =
                 all.unexplained
                         + (double) skipped * all.unexplainedNanos / Math.max(1, all.busyNanos);
-        boolean underATenth = all.answered < MANY_ANSWERS && unexplained > 9 * all.answered;
+        boolean underATenth = AnswerThresholds.areTooFew(all.answered, unexplained);
         boolean nextToNone =
-                all.answered < FEW_ANSWERS && all.tried > SAMPLE * Math.max(1, all.answered);
+                all.answered < FEW_ANSWERS && all.tried > LOAD_SAMPLE * Math.max(1, all.answered);
         return underATenth || nextToNone;
     }
 }

@@ -12,7 +12,8 @@
 ///
 /// - `Mistake`: its words, its `Premise`s, and in its comment the definition of an opportunity.
 /// - `Disruption`: classifies an injection, for the planner, the runner and the judge alike.
-/// - `Reach`: decides which strikes were felt and observed, and whether the healthy cluster answered.
+/// - `Reach`: decides which strikes were felt and observed, and whether the healthy cluster answered. `AnswerThresholds` has
+///   the numbers for that.
 /// - `HealthyOpportunities`, `OutageOpportunities`: count on one key. They do not know which operations belong to a probe.
 /// - `StrikeProbes`: holds strikes, and gives each a `CrashProbe` or a probe of `Isolations`, which also chooses the victim.
 ///   `ProbeTurns` runs them one at a time.
