@@ -323,7 +323,8 @@ final class ApplicationChecksTest {
         log.nemesis(
                 new NemesisEvent.FaultInjected(++now, kill, List.of("api"), List.of(), List.of()));
         log.nemesis(new NemesisEvent.FaultLifted(++now, kill, List.of("api")));
-        fails("get", "HTTP 503", 100);
+        // Without the first of them, there are no more than nine failures for each answer.
+        fails("get", "HTTP 503", 55);
         enter(RunPhase.HEAL);
         ok("get", "k1");
         assertThat(assumptions().sentence()).contains("tested something");
