@@ -49,7 +49,7 @@ function listing(top, files) {
     return el("div", { class: "banner " + outcome, role: "status" },
       el("p", { class: "state" }, OUTCOMES[outcome][0] + " ", name, el("span", { class: "system" }, night.suite + (night.revision ? " at revision " + revision(night.revision) : ""))),
       el("h1", {}, headline(night)),
-      el("p", { class: "summary" }, plural(runs, "run") + (runs ? ": " + verdicts((verdict) => sum(night, verdict)) : "") + ". "
+      el("p", { class: "summary" }, plural(runs, night.endedAt ? "run" : "finished run") + (runs ? ": " + verdicts((verdict) => sum(night, verdict)) : "") + ". "
         + (!night.endedAt ? "The night is unfinished: it is still running, or was stopped. The same command resumes it." : night.exitCode ? `The job failed with exit code ${night.exitCode}.` : "The job passed.")),
       night.bounds.length ? el("ul", { class: "remarks" }, night.bounds.slice(0, MAX_BOUNDS).map(({ kind, sentence }) => el("li", {}, `Bound (${kind}): ${sentence}`)),
         night.bounds.length > MAX_BOUNDS ? el("li", {}, el("a", { href: nightHref(night.night) + "#bounds" }, "and " + plural(night.bounds.length - MAX_BOUNDS, "more bound"))) : null) : null);

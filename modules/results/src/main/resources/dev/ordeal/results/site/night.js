@@ -41,7 +41,7 @@
       unexplained > 0 && plural(unexplained, undecided.length ? "more run" : "run") + " got no verdict",
       idleFaults.length && "no strike of these faults counted: " + idleFaults.join(", "),
       campaign.tested.skipped.length && plural(campaign.tested.skipped.length, "test") + " did not fit into the budget",
-      !campaign.runs && "it made no run",
+      !campaign.runs && (night.endedAt ? "it made no run" : "none of its runs is finished and counted yet"),
       campaign.coverage[DOUBTS] && !undecided.length && plural(campaign.coverage[DOUBTS], "result") + " may hide a violation",
     ].filter(Boolean);
     if (!undecided.length && !sentences.length) return [];

@@ -76,7 +76,7 @@
         String(i + 1), el("b", { style: "display:inline-block;min-width:11em" }, o.what), o.process, ...(nodes ? [(o.node || "–") + (o.answerer ? ", answered by " + o.answerer : "")] : []), at(o.invoked, digitsFor(one)),
         o.completed === null ? "not in the record" : at(o.completed, digitsFor(one)) + " (" + span(o.completed - o.invoked) + ")",
         OUTCOMES[o.outcome] + (o.error ? ": " + o.error : ""), [el("a", { href: "#operation-" + o.index }, "operation #" + o.index), o.line ? ", line " + o.line : ""]]),
-      ["", "", "", ...(nodes ? [""] : []), "time", "time", "", "number"]);
+      ["", "", "", ...(nodes ? [""] : []), "time", "time", "", ""]);
   }
 
   function digitsFor(one) {
