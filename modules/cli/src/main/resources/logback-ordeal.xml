@@ -1,6 +1,8 @@
 <!-- Logs of Ordeal and its libraries go to tool.log in the run directory. Commands without a run log nothing.
      This file is not named logback.xml because the node, on the same class path, has a file of this name. -->
 <configuration>
+  <!-- On a full disk, logback would print its own troubles on the terminal. -->
+  <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="file" class="ch.qos.logback.core.FileAppender">
     <file>${ordeal.tool.log:-/dev/null}</file>
     <encoder>

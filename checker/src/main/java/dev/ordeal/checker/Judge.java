@@ -173,6 +173,11 @@ public final class Judge {
                                     .toList());
         } catch (Exhausted e) {
             return Finding.undecided(name, "not decided: " + e.why());
+        } catch (OutOfMemoryError e) {
+            // What the check had built is garbage now, so the others can still find a violation.
+            return Finding.undecided(
+                    name,
+                    "not decided: Ordeal has run out of memory; give its JVM more, for example with JAVA_TOOL_OPTIONS=-Xmx4g");
         } catch (IllegalArgumentException e) {
             throw e; // The history has operations that the check does not know.
         } catch (RuntimeException e) {

@@ -39,8 +39,10 @@ import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.results.publish.Publication;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.Secrets;
+import dev.ordeal.workloads.session.EnvironmentFailures;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
+import dev.ordeal.workloads.session.JudgedRun;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -130,6 +132,10 @@ public final class Main implements BinaryOutput {
     private static final Set<String> OF_ONE_DESCRIPTION =
             Set.of("run", "explore", "shrink", "retest", "nightly");
 
+    /// The commands that end with a verdict, also if Ordeal runs out of disk space or memory.
+    private static final Set<String> WITH_VERDICT =
+            Set.of("run", "replay", "explore", "retest", "nightly", "check", "sim");
+
     static {
         // Picocli sorts options, and numbers its completion script, in the user's language.
         Locale.setDefault(Locale.ENGLISH);
@@ -178,6 +184,8 @@ public final class Main implements BinaryOutput {
             signalled.withdraw();
         }
         PrintWriter err = new Output(System.err);
+        LostThreads lostThreads = new LostThreads();
+        Thread.setDefaultUncaughtExceptionHandler(lostThreads);
         int exitCode =
                 alone.map(it -> commandLine(List.of(it), List.of()))
                         .orElseGet(Main::commandLine)
@@ -188,7 +196,7 @@ public final class Main implements BinaryOutput {
                         .setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF))
                         .execute(arguments);
         signalled.withdraw();
-        System.exit(exitCode);
+        System.exit(lostThreads.review(exitCode, err));
     }
 
     public static CommandLine commandLine() {
@@ -267,7 +275,7 @@ public final class Main implements BinaryOutput {
         }
         try {
             new Publication(results).recordQuotedSecrets(start);
-        } catch (IOException | RecordException e) {
+        } catch (IOException | RecordException | OutOfMemoryError e) {
             command.getErr()
                     .println(
                             "warning: publish these results only with the variables of this command, because their secrets could not be listed: "
@@ -337,6 +345,12 @@ public final class Main implements BinaryOutput {
         }
         if (Failure.unwrapped(failure) instanceof InvalidSystemException invalid) {
             return Ordeal.print(invalid, command.getErr());
+        }
+        if (WITH_VERDICT.contains(command.getCommandName())
+                && EnvironmentFailures.isShortage(failure)) {
+            JudgedRun.ofShortage(failure)
+                    .print(command.getOut(), command.getParseResult().hasMatchedOption("--json"));
+            return ExitCode.UNDECIDED.number();
         }
         command.getErr().println(Failure.inOneLineWithDetails(failure, parsed.originalArgs()));
         return ExitCode.FAILED.number();

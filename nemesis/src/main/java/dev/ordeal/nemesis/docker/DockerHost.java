@@ -73,6 +73,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -86,6 +87,11 @@ import org.slf4j.LoggerFactory;
 /// An image needs only the node's program. The helper is copied into each container as its first process, and [ContainerFaults] injects
 /// the faults of links and clocks.
 final class DockerHost extends PublishedHost<String> {
+    /// The engine reports these as internal errors, although only another image or command helps.
+    private static final Pattern FAULT_OF_IMAGE =
+            Pattern.compile(
+                    "unable to find (user|group)|executable file not found|exec: \"|exec format error|not a directory");
+
     private static final Logger LOG = LoggerFactory.getLogger(DockerHost.class);
     private static final Path INSIDE = Path.of("/node");
 
@@ -372,6 +378,7 @@ final class DockerHost extends PublishedHost<String> {
             String sentence = "%s cannot be started: %s%s".formatted(node, reason, advice);
             // An internal error of the engine may pass, so a night tries again.
             throw e instanceof InternalServerErrorException
+                            && !FAULT_OF_IMAGE.matcher(reason).find()
                     ? new ClusterException.EnvironmentFailed(sentence)
                     : new ClusterException(sentence, e);
         }

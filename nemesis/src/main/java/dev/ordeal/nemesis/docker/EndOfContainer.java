@@ -21,6 +21,9 @@ final class EndOfContainer {
     /// SIGINT, SIGQUIT, SIGKILL and SIGTERM. Other signals ask a program to do something, such as reloading its settings.
     private static final Set<String> ENDING_SIGNALS = Set.of("2", "3", "9", "15");
 
+    /// A container that ends within this time of a signal was ended by it.
+    private static final Duration AT_ONCE = Duration.ofSeconds(2);
+
     /// A restart that took longer has ended the run already, because the engine was unreachable.
     private static final Duration RESTART_AGE = Deadline.LIMIT.dividedBy(4);
 
@@ -58,11 +61,12 @@ final class EndOfContainer {
                         .filter(event ->
                                 event.action().equals("kill")
                                         && (wasStopped || ENDING_SIGNALS.contains(event.signal())))
-                        .findFirst();
+                        .findFirst()
+                        .or(() -> findKillWithoutSignal(own));
         if (signal.isPresent()) {
             // `docker rm -f` first kills the container, and may not have removed it yet.
             String ending =
-                    signal.get().signal().equals("9") && !wasStopped
+                    List.of("9", "").contains(signal.get().signal()) && !wasStopped
                             ? "killed or removed"
                             : "stopped";
             String how = state == null || has(own, "destroy") ? "removed" : ending;
@@ -83,6 +87,20 @@ final class EndOfContainer {
                             .formatted(node));
         }
         return Optional.empty();
+    }
+
+    /// Finds a `kill` of Podman that has ended the container. Podman names no signal, so only the time tells a kill from a request to
+    /// reload. It logs the event after it has sent the signal, which may be after the end.
+    private static Optional<Event> findKillWithoutSignal(List<Event> own) {
+        Optional<Event> end =
+                own.stream().filter(event -> event.action().equals("die")).findFirst();
+        return end.flatMap(die ->
+                own.stream()
+                        .filter(event -> event.action().equals("kill") && event.signal().isEmpty())
+                        .filter(kill ->
+                                Duration.between(kill.time(), die.time()).abs().compareTo(AT_ONCE)
+                                        <= 0)
+                        .findFirst());
     }
 
     /// Describes an end that may or may not be the program's own. It counts as an incident, since a false alarm would store a bug.

@@ -7,12 +7,16 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import dev.ordeal.checker.history.Incident;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Incidents;
+import dev.ordeal.workloads.session.EnvironmentFailures;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
@@ -20,7 +24,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/// Notices when the disk of a record fills up. It holds back some megabytes, so that the run can still finish its history and write its
+/// Notices when the disk of a record fills up, or runs out of inodes. It holds back some megabytes and inodes, so that the run can still finish its history and write its
 /// report. The reserves are files without a name, which the system frees also if Ordeal is killed.
 ///
 /// Whoever has filled the disk may still be writing, so each reserve is freed only when it is needed. Close the watch after the nodes
@@ -32,6 +36,10 @@ final class DiskWatch implements AutoCloseable {
     private static final int HISTORY_RESERVES = 4;
 
     private static final int PROBE_BYTES = 256 << 10;
+
+    /// The number of files that the reports need, with some to spare.
+    private static final int REPORT_INODES = 24;
+
     private static final long INTERVAL_NANOS = 250_000_000;
 
     /// A node may crash on the full disk, and free some space by that, a moment before the watch notices.
@@ -39,7 +47,7 @@ final class DiskWatch implements AutoCloseable {
 
     private final Path directory;
     private final Incidents incidents = new Incidents();
-    private final Optional<FileChannel> reportReserve;
+    private final List<FileChannel> reportReserves = new ArrayList<>();
     private final Queue<FileChannel> historyReserves = new ConcurrentLinkedQueue<>();
     private final Thread thread;
     private volatile long lastFreeNanos = System.nanoTime();
@@ -49,7 +57,10 @@ final class DiskWatch implements AutoCloseable {
         for (int i = 0; i < HISTORY_RESERVES; i++) {
             allocate(PROBE_BYTES).ifPresent(historyReserves::add);
         }
-        reportReserve = allocate(REPORT_BYTES);
+        allocate(REPORT_BYTES).ifPresent(reportReserves::add);
+        for (int i = 0; i < REPORT_INODES; i++) {
+            allocate(0).ifPresent(reportReserves::add);
+        }
         thread = Thread.ofPlatform().daemon().name("disk").unstarted(this::watch);
     }
 
@@ -62,7 +73,7 @@ final class DiskWatch implements AutoCloseable {
     private void watch() {
         while (!Thread.currentThread().isInterrupted()) {
             long nanos = System.nanoTime();
-            if (isFull()) {
+            if (isFull() || lacksInodes()) {
                 if (!Thread.currentThread().isInterrupted()) {
                     reportFull();
                 }
@@ -81,6 +92,17 @@ final class DiskWatch implements AutoCloseable {
         Optional<FileChannel> probe = allocate(PROBE_BYTES);
         probe.ifPresent(DiskWatch::free);
         return probe.isEmpty();
+    }
+
+    /// Java does not tell the number of free inodes, so this creates an entry. A directory needs no file descriptor, whose lack
+    /// is no full disk.
+    private boolean lacksInodes() {
+        try {
+            Files.delete(Files.createDirectory(directory.resolve(".probe")));
+            return false;
+        } catch (IOException e) {
+            return EnvironmentFailures.isShortage(e);
+        }
     }
 
     /// Frees one reserve, and reports the incident.
@@ -159,6 +181,6 @@ final class DiskWatch implements AutoCloseable {
     public void close() {
         thread.interrupt();
         historyReserves.forEach(DiskWatch::free);
-        reportReserve.ifPresent(DiskWatch::free);
+        reportReserves.forEach(DiskWatch::free);
     }
 }

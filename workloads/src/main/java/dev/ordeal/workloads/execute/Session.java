@@ -137,15 +137,24 @@ public final class Session {
             JudgedRun judged = recording.get();
             addToSite();
             return judged;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) {
             if (hasStoredPlan) {
                 LoggerFactory.getLogger(Session.class).error("the run failed", e);
-                RecordDigests.failed(directory, Failure.inOneLine(e));
-                addToSite();
+                markAsFailed(e);
             } else {
                 directory.delete();
             }
             throw e;
+        }
+    }
+
+    /// Stores the reason for a failure. On a full disk the record stays unfinished, and the caller still gets that reason.
+    private void markAsFailed(Throwable failure) {
+        try {
+            RecordDigests.failed(directory, Failure.inOneLine(failure));
+            addToSite();
+        } catch (RecordException e) {
+            failure.addSuppressed(e);
         }
     }
 
@@ -234,7 +243,7 @@ public final class Session {
         }
         try {
             ResultsSite.update(List.of(directory));
-        } catch (RecordException e) {
+        } catch (RecordException | OutOfMemoryError e) {
             LoggerFactory.getLogger(Session.class).warn("the site of all runs is out of date", e);
         }
     }

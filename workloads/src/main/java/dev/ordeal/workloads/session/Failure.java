@@ -30,7 +30,7 @@ public final class Failure {
                     "cannot write or read " + file.getFile() + " (" + reason(file) + ")";
             case IOException io -> oneLine(String.valueOf(io.getMessage())) + ": is the disk full?";
             case OutOfMemoryError memory ->
-                    "out of memory: give the JVM more, for example with JAVA_TOOL_OPTIONS=-Xmx4g";
+                    "Ordeal has run out of memory: give its JVM more, for example with JAVA_TOOL_OPTIONS=-Xmx4g";
             default ->
                     cause.getMessage() == null ? cause.toString() : withDetails(cause.getMessage());
         };

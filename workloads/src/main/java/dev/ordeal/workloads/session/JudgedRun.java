@@ -34,6 +34,7 @@ import dev.ordeal.results.report.Guidance;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.advice.UncheckedErrors;
 import dev.ordeal.results.report.files.Reports;
+import dev.ordeal.results.report.files.RunSummary;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.html.HtmlReport;
 import dev.ordeal.results.report.summary.Summary;
@@ -76,7 +77,31 @@ public record JudgedRun(
     public static JudgedRun run(
             RunDirectory directory, @Nullable Path page, Judge judge, Bounds bounds) {
         RunRecord run = record(directory);
-        return writeReports(directory, run, judgeRecord(directory, run, judge, bounds), page);
+        Judgement judgement = judgeRecord(directory, run, judge, bounds);
+        try {
+            return writeReports(directory, run, judgement, page);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            if (!EnvironmentFailures.isShortage(e)) {
+                throw e;
+            }
+            return ofVerdictAlone(judgement, run.history().size())
+                    .withNote(
+                            "the reports could not be written: "
+                                    + EnvironmentFailures.describeShortage(e));
+        }
+    }
+
+    /// The result of work that a [shortage][EnvironmentFailures#isShortage] has ended before its verdict.
+    public static JudgedRun ofShortage(Throwable failure) {
+        String why = EnvironmentFailures.describeShortage(failure);
+        return ofVerdictAlone(new Judgement(List.of(Finding.undecided("environment", why))), 0);
+    }
+
+    private static JudgedRun ofVerdictAlone(Judgement judgement, int operations) {
+        String line =
+                new JudgedRun(judgement, operations, List.of(), "", "", List.of(), null).lastLine()
+                        + "\n";
+        return new JudgedRun(judgement, operations, List.of(), line, line, List.of(), null);
     }
 
     /// Judges a run from its record, and writes nothing.
@@ -406,6 +431,13 @@ public record JudgedRun(
                 brief + formatNote(note),
                 story,
                 report);
+    }
+
+    /// Reads the summary of its record. If the reports could not be written, the summary still gets the verdict.
+    public RunSummary summarize(RunDirectory directory) {
+        RunSummary stored = RunSummary.read(directory);
+        Summary own = Summary.of(judgement);
+        return report == null ? stored.withVerdict(own.verdict(), own.sentence()) : stored;
     }
 
     public int exitCode() {

@@ -23,6 +23,7 @@ import dev.ordeal.results.report.findings.EvidenceGraph;
 import dev.ordeal.results.report.summary.Summary;
 import dev.ordeal.workloads.campaign.Campaign;
 import dev.ordeal.workloads.campaign.Units;
+import dev.ordeal.workloads.session.EnvironmentFailures;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
@@ -156,7 +157,10 @@ record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, Pr
                     ? interrupted(path)
                     : unusable(path, Failure.inOneLine(e), BAD_ARGUMENTS);
         } catch (IOException | RecordException | OutOfMemoryError e) {
-            return unusable(path, Failure.inOneLine(e), ExitCode.FAILED);
+            return unusable(
+                    path,
+                    Failure.inOneLine(e),
+                    EnvironmentFailures.isShortage(e) ? ExitCode.UNDECIDED : ExitCode.FAILED);
         } catch (RuntimeException | StackOverflowError e) {
             // An error must not hide the results of the other inputs.
             String details = Failure.details(e, List.of("check", path.toString()));

@@ -19,6 +19,7 @@ import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.EnvironmentFailures;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.NextSteps;
@@ -63,6 +64,9 @@ record ExploredRuns(
                         Duration.ofMillis((long) (seconds * 1e3)),
                         Math.ceilDiv(turn.campaign().maxRuns(), combinations.size()));
             } catch (RuntimeException e) {
+                if (EnvironmentFailures.isTemporary(e) && turn.canWaitFor(Duration.ZERO)) {
+                    throw e;
+                }
                 turn.count(ExitCode.FAILED);
                 turn.doubt(
                         "explore %s failed: %s"
@@ -179,6 +183,9 @@ record ExploredRuns(
             }
             PrivateFolders.createIn(results, Objects.requireNonNull(corpus.getParent()));
             exploration.saveCorpus(corpus);
+        }
+        if (summary.count(ExitCode.VIOLATED) == 0) {
+            summary.doubts().forEach(doubt -> turn.postponeIfTemporary(doubt.sentence()));
         }
         if (!shard.equals(Shard.WHOLE)) {
             NightShard.keepSearch(

@@ -5,6 +5,8 @@ import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.session.EnvironmentFailures;
+import dev.ordeal.workloads.session.Failure;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -42,6 +44,9 @@ final class Ledger {
     private long publishedNanos = System.nanoTime();
     private List<?> publishedEvidence = List.of();
     private boolean isClosed;
+
+    /// Whether the last save has failed.
+    private boolean isUnwritable;
 
     Ledger(
             Progress begun,
@@ -144,6 +149,24 @@ final class Ledger {
             return;
         }
         saved = progress;
+        try {
+            store(progress);
+            isUnwritable = false;
+        } catch (RuntimeException e) {
+            if (!EnvironmentFailures.isTemporary(e)) {
+                throw e;
+            }
+            // Nothing is lost as long as the night runs, because the next save has all of it.
+            if (!isUnwritable) {
+                addBound(
+                        NightEnvironment.describeIncident(
+                                "the night could not be saved: " + Failure.inOneLine(e)));
+            }
+            isUnwritable = true;
+        }
+    }
+
+    private void store(Progress progress) {
         progress.write(results);
         List<?> evidence =
                 progress.bugs().stream()

@@ -7,6 +7,8 @@ import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.session.EnvironmentFailures;
+import dev.ordeal.workloads.session.Failure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -94,17 +96,28 @@ final class NightRun {
     /// @param rest the suite with the budget that is left for its campaigns
     private Progress runCampaigns(Suite rest, NightEnvironment environment)
             throws IOException, InterruptedException {
-        for (Campaign campaign : suite.campaigns()) {
-            if (!ledger.hasEnded(campaign)) {
-                Night.Campaign counts =
-                        carryOut(
-                                campaign,
-                                Share.of(campaign, rest, ledger.secondsOfEnded()),
-                                environment);
+        CampaignQueue queue =
+                new CampaignQueue(
+                        suite.campaigns().stream()
+                                .filter(campaign -> !ledger.hasEnded(campaign))
+                                .toList());
+        while (!queue.isEmpty()) {
+            Campaign campaign = queue.findNext(System.nanoTime());
+            Turn turn = beginTurn(campaign, Share.of(campaign, rest, ledger.secondsOfEnded()));
+            // No other campaign is due, so the rest of the pause is this one's time.
+            Backoff.await(queue.pauseLeft(campaign, System.nanoTime()), turn.deadline());
+            boolean hasEnded = takeTurn(turn, queue, environment);
+            Night.Campaign counts = turn.counts();
+            if (hasEnded) {
+                queue.remove(campaign);
                 ledger.end(counts);
-                if (stop.isCancelled()) {
-                    return ledger.close();
-                }
+            } else {
+                ledger.save(counts);
+            }
+            if (stop.isCancelled()) {
+                return ledger.close();
+            }
+            if (hasEnded) {
                 print(counts);
             }
         }
@@ -112,8 +125,7 @@ final class NightRun {
         return ledger.progress();
     }
 
-    private Night.Campaign carryOut(Campaign campaign, Share share, NightEnvironment environment)
-            throws IOException, InterruptedException {
+    private Turn beginTurn(Campaign campaign, Share share) {
         // A campaign of simulations repeats the smallest plan of a bug, and its seed only once that
         // plan is lost.
         List<Sightings> withSeeds =
@@ -122,26 +134,70 @@ final class NightRun {
                                 campaign.kind() == Campaign.Kind.RUN
                                         || violations.earlierPlanOf(bug).isEmpty())
                         .toList();
-        List<String> lastSkipped = new Nights(results).lastSkipped(suite.name(), campaign.name());
-        SeedOrder seeds = SeedOrder.of(withSeeds, Nights.firstSeed(night, shard), lastSkipped);
+        SeedOrder seeds =
+                SeedOrder.of(withSeeds, Nights.firstSeed(night, shard), findLastSkipped(campaign));
         Turn turn = new Turn(campaign, ledger, seeds, share, stop);
         ledger.begin(turn.counts());
+        return turn;
+    }
+
+    /// Runs a campaign until it ends, or until the environment stops it. It then goes on later, as in an interrupted night.
+    ///
+    /// @return whether it has ended
+    private boolean takeTurn(Turn turn, CampaignQueue queue, NightEnvironment environment)
+            throws IOException, InterruptedException {
         List<String> ofEarlierTurns = violations.records();
-        switch (campaign.kind()) {
+        long earlierRuns = turn.finishedRuns();
+        try {
+            carryOut(turn, environment);
+            return true;
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            // More memory does not come by waiting.
+            if (EnvironmentFailures.isOutOfMemory(e)) {
+                turn.doubt(EnvironmentFailures.describeShortage(e));
+                return true;
+            }
+            if (!EnvironmentFailures.isTemporary(e)) {
+                throw e;
+            }
+            String why = turn.campaign().name() + ": " + Failure.inOneLine(e);
+            if (!turn.canWaitFor(Duration.ZERO)) {
+                environment.noteIncident(why);
+                turn.doubt("it was not finished, because the environment did not recover in time");
+                return true;
+            }
+            Duration pause =
+                    queue.postpone(
+                            turn.campaign(),
+                            turn.finishedRuns() > earlierRuns,
+                            Duration.ofSeconds((long) turn.secondsLeft()),
+                            System.nanoTime());
+            environment.noteIncident(NightEnvironment.announceRetry(why, pause));
+            return false;
+        } finally {
+            violations.records().stream()
+                    .filter(name -> !ofEarlierTurns.contains(name))
+                    .forEach(turn.tested()::addFinding);
+        }
+    }
+
+    private void carryOut(Turn turn, NightEnvironment environment)
+            throws IOException, InterruptedException {
+        switch (turn.campaign().kind()) {
             case SIM -> new SimulatedRuns(violations, triage).search(turn);
             case PLANS ->
-                    new StoredPlans(violations, triage, environment, results, out)
-                            .search(turn, lastSkipped);
+                    new StoredPlans(violations, triage, results, out)
+                            .search(turn, findLastSkipped(turn.campaign()));
             case RUN ->
                     new RecordedRuns(turn, triage, violations, environment, results, out).search();
             case EXPLORE ->
                     new ExploredRuns(violations, triage, results, night, shard, out).search(turn);
             case SCOREBOARD, BOARD -> boards.search(turn);
         }
-        violations.records().stream()
-                .filter(name -> !ofEarlierTurns.contains(name))
-                .forEach(turn.tested()::addFinding);
-        return turn.counts();
+    }
+
+    private List<String> findLastSkipped(Campaign campaign) {
+        return new Nights(results).lastSkipped(suite.name(), campaign.name());
     }
 
     private void print(Night.Campaign counts) {

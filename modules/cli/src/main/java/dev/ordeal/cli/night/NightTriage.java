@@ -203,6 +203,7 @@ final class NightTriage {
         String command = remembered.smallest().command();
         Outcome.Cut cut = done.outcome().cut();
         if (cut != null) {
+            turn.postponeIfTemporary(command + ": " + cut.reason());
             turn.doubt(command + ": " + cut.reason());
         }
         boolean isComplete = cut == null && !turn.doubtIfUnchecked(plan, judgement, command);

@@ -21,6 +21,8 @@ import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.search.guided.Journal;
 import dev.ordeal.workloads.campaign.ShardedCampaign;
+import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.session.EnvironmentFailures;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -126,9 +128,10 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
             return judgeAgain().exitCode().number();
         }
         Suite suite = suite(file);
-        Path folder = PrivateFolders.createResults(results.folder());
-        Path nights = Files.createDirectories(folder.resolve("nights"));
-        try (FileChannel channel = FileChannel.open(nights.resolve("lock"), CREATE, WRITE);
+        Path folder = results.folder();
+        Cancellation stop = new Cancellation();
+        NightWrites writes = new NightWrites(suite.budget(), stop, out());
+        try (FileChannel channel = writes.repeatUntilDone(() -> openLockFile(folder));
                 FileLock lock = channel.tryLock()) {
             WrongArgument.when(
                     lock == null, "another nightly run is using the results directory %s", folder);
@@ -137,18 +140,41 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
                 return judged.exitCode().number();
             }
             String text = TextFiles.decode(DescriptionFiles.read(file));
-            NightReport report = carryOut(suite, text, judged);
+            NightReport report = carryOut(suite, text, judged, writes, stop);
             Night night = report.night();
-            writeShard(night, text);
+            writeUnlessDiskIsFull(() -> writeShard(night, text));
             report.print(out());
             if (night.hasEnded()) {
-                ResultsSite site = new ResultsSite(folder);
-                site.delete(site.beyond(suite.keep()));
-                if (suite.keep().perBug() > 0) {
-                    deleteJournalsOf(night);
-                }
+                writeUnlessDiskIsFull(() -> deleteOldResults(suite, night));
             }
             return judged.differences().isEmpty() ? night.exitCode() : judged.exitCode().number();
+        }
+    }
+
+    private static FileChannel openLockFile(Path folder) throws IOException {
+        Path nights =
+                Files.createDirectories(PrivateFolders.createResults(folder).resolve("nights"));
+        return FileChannel.open(nights.resolve("lock"), CREATE, WRITE);
+    }
+
+    /// Runs a step after the verdict, which a full disk must not replace.
+    private void writeUnlessDiskIsFull(Turn.BlockingStep step)
+            throws IOException, InterruptedException {
+        try {
+            step.run();
+        } catch (IOException | RuntimeException e) {
+            if (!EnvironmentFailures.isShortage(e)) {
+                throw e;
+            }
+            err().println("warning: " + EnvironmentFailures.describeShortage(e));
+        }
+    }
+
+    private void deleteOldResults(Suite suite, Night night) throws IOException {
+        ResultsSite site = new ResultsSite(results.folder());
+        site.delete(site.beyond(suite.keep()));
+        if (suite.keep().perBug() > 0) {
+            deleteJournalsOf(night);
         }
     }
 
@@ -200,36 +226,51 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
         return shard.of(budget == null ? suite : suite.within(budget), Suite::partOf);
     }
 
-    private NightReport carryOut(Suite suite, String text, Rejudging judged)
+    private NightReport carryOut(
+            Suite suite, String text, Rejudging judged, NightWrites writes, Cancellation stop)
             throws IOException, InterruptedException {
         Nights nights = new Nights(results.folder());
         LocalDate day = date == null ? LocalDate.now(ZoneId.systemDefault()) : date;
         String tested = revision == null ? commit() : revision;
+        String input = text + suite.budget() + shard.of("", (none, part) -> " " + part);
         Progress begun =
-                nights.begin(
-                        suite.name(),
-                        text + suite.budget() + shard.of("", (none, part) -> " " + part),
-                        tested,
-                        day);
+                writes.addIncidentsTo(
+                        writes.repeatUntilDone(
+                                () -> nights.begin(suite.name(), input, tested, day)));
         String name = begun.night().night();
         long done = begun.done().values().stream().mapToLong(Long::longValue).sum();
         String goesOn = " was interrupted, and resumes after " + Plural.of(done, "run");
         List<String> notes = judged.differences().stream().map(Object::toString).toList();
         NightRun run =
                 new NightRun(
-                        suite,
+                        writes.shorten(suite),
                         results.folder(),
                         out(),
                         begun,
                         shard.orWhole(),
                         progress -> nights.publishUnfinished(progress, suite, notes));
+        stop.onCancel(run::stop);
         try (Interrupt interrupt =
-                Interrupt.stopping(" the night; the same command resumes it", run::stop, err())) {
+                Interrupt.stopping(
+                        " the night; the same command resumes it", stop::cancel, err())) {
             out().println("night " + name + (begun.done().isEmpty() ? "" : goesOn));
             Progress progress = run.run();
-            return interrupt.happened()
-                    ? nights.publishUnfinished(progress, suite, notes)
-                    : nights.end(progress, suite, notes);
+            boolean hasEnded = !interrupt.happened();
+            try {
+                return writes.repeatUntilDone(() ->
+                        hasEnded
+                                ? nights.end(writes.addIncidentsTo(progress), suite, notes)
+                                : nights.publishUnfinished(progress, suite, notes));
+            } catch (IOException | RuntimeException e) {
+                if (!EnvironmentFailures.isShortage(e)) {
+                    throw e;
+                }
+                err().println(
+                                "the night could not be stored: "
+                                        + EnvironmentFailures.describeShortage(e));
+                return nights.judge(
+                        writes.addIncidentsTo(progress), suite, notes, /* hasEnded= */ false);
+            }
         }
     }
 

@@ -135,6 +135,15 @@ record Nights(Path results) {
 
     private NightReport write(
             Progress progress, Suite suite, List<String> notes, boolean hasEnded) {
+        NightReport report = judge(progress, suite, notes, hasEnded);
+        report.signatures().write(results);
+        report.writeFiles();
+        report.night().write(results);
+        return report;
+    }
+
+    /// Works out the verdict of a night and the memory after it, and writes nothing.
+    NightReport judge(Progress progress, Suite suite, List<String> notes, boolean hasEnded) {
         Night night = progress.night();
         List<Night> earlier = earlier(progress);
         Memory memory = new Memory(progress, new Absences(earlier, night), suite, hasEnded);
@@ -171,12 +180,7 @@ record Nights(Path results) {
                         passes ? List.of() : warnings,
                         Stream.concat(night.bounds().stream(), allowed).toList(),
                         allNotes);
-        NightReport report =
-                new NightReport(judged, memory.signatures(), Night.folder(results, night.night()));
-        memory.signatures().write(results);
-        report.writeFiles();
-        judged.write(results);
-        return report;
+        return new NightReport(judged, memory.signatures(), Night.folder(results, night.night()));
     }
 
     /// The last nights of the suite. They reach back to before the last sighting of each bug that may be gone

@@ -22,6 +22,7 @@ import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.EnvironmentFailures;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
@@ -43,8 +44,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Runs one campaign of `ordeal run`. It goes through the combinations of the options, and leaves out one that fails several times in a row.
+/// If the environment has made a run fail, it ends the turn instead, and the night repeats that run after a pause.
 final class RecordedRuns {
     /// Assumed until the first run has shown the real overhead.
     private static final Duration USUAL_OVERHEAD = Duration.ofSeconds(25);
@@ -82,6 +85,9 @@ final class RecordedRuns {
     /// What the last run on real nodes took beyond its load, to start, heal and check. Such runs never overlap.
     private Duration overhead = USUAL_OVERHEAD;
 
+    /// The run with which the next turn begins; null unless the environment has ended this one.
+    private @Nullable Failed postponed;
+
     RecordedRuns(
             Turn turn,
             NightTriage triage,
@@ -115,6 +121,10 @@ final class RecordedRuns {
             turn.count(ExitCode.FAILED);
             turn.doubt("a run could not be planned: " + Failure.inOneLine(e));
             return;
+        }
+        if (postponed != null) {
+            throw new ClusterException.EnvironmentFailed(
+                    "seed %s: %s".formatted(postponed.plan.spec().seed(), postponed.why));
         }
         noteWhatDidNotFit();
     }
@@ -194,18 +204,10 @@ final class RecordedRuns {
     private Result run(Scenario plan, Executor executor) {
         for (int attempt = 1; ; attempt++) {
             Result result = runOnce(plan, executor);
-            if (!wasDisturbed(result) || attempt == MAX_ATTEMPTS) {
+            if (!wasDisturbed(result) || attempt == MAX_ATTEMPTS || turn.isStopped()) {
                 return result;
             }
             long seed = plan.spec().seed();
-            if (!awaitEngine(plan)) {
-                if (!turn.isStopped()) {
-                    turn.doubt(
-                            "the Docker engine did not answer in time, so seed %s was not repeated"
-                                    .formatted(seed));
-                }
-                return result;
-            }
             if (!fits(plan)) {
                 turn.warn("no time was left to repeat seed %s after its incident", seed);
                 return turn.finishedRuns() < minRuns() ? result : new OutOfTime();
@@ -218,22 +220,9 @@ final class RecordedRuns {
     }
 
     private static boolean wasDisturbed(Result result) {
-        return switch (result) {
-            case Judged judged ->
-                    judged.run.judgement().verdict() instanceof Verdict.Undecided
-                            && !judged.run.judgement().incidents().isEmpty();
-            case Failed failed -> failed.isOfEnvironment;
-            default -> false;
-        };
-    }
-
-    private boolean awaitEngine(Scenario plan) {
-        try {
-            return environment.awaitEngine(plan.spec(), () -> !turn.isStopped() && fits(plan));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return result instanceof Judged judged
+                && judged.run.judgement().verdict() instanceof Verdict.Undecided
+                && !judged.run.judgement().incidents().isEmpty();
     }
 
     private Result runOnce(Scenario plan, Executor executor) {
@@ -252,20 +241,18 @@ final class RecordedRuns {
             }
             return isRealTime ? repeatIfOverloaded(judged, executor) : judged;
         } catch (IOException | InterruptedException | RuntimeException e) {
+            if (EnvironmentFailures.isOutOfMemory(e)) {
+                throw new IllegalStateException(e);
+            }
             return turn.deadline().isCancelled() ? new Cut(seed) : explainFailure(plan, e);
         }
     }
 
     private Failed explainFailure(Scenario plan, Exception failure) {
-        String why = Failure.inOneLine(failure);
-        boolean isOfEnvironment =
-                Failure.unwrapped(failure) instanceof ClusterException.EnvironmentFailed
-                        || DockerEngine.isAway(plan.spec());
-        if (isOfEnvironment) {
-            environment.noteIncident(
-                    "%s, seed %s: %s".formatted(turn.campaign().name(), plan.spec().seed(), why));
-        }
-        return new Failed(plan, why, isOfEnvironment);
+        return new Failed(
+                plan,
+                Failure.inOneLine(failure),
+                EnvironmentFailures.isTemporary(failure) || DockerEngine.isAway(plan.spec()));
     }
 
     /// Builds the old version of an upgrade.
@@ -294,7 +281,6 @@ final class RecordedRuns {
         if (judged.exitCode() == 0) {
             session.directory().deleteNodeData();
         }
-        environment.noteVerdict(plan.spec());
         List<String> incidents = judged.judgement().incidents();
         if (!incidents.isEmpty()) {
             String name = session.directory().path().getFileName().toString();
@@ -353,6 +339,12 @@ final class RecordedRuns {
     private boolean finish(Result result) throws InterruptedException {
         switch (result) {
             case Judged judged -> countJudged(judged);
+            case Failed failed
+                    when failed.isOfEnvironment
+                            && turn.canWaitFor(failed.plan.spec().time().plus(overhead)) -> {
+                postponed = failed;
+                return false;
+            }
             case Failed failed -> countFailed(failed);
             case LeftOut leftOut -> {}
             case OutOfTime late -> {
@@ -373,6 +365,12 @@ final class RecordedRuns {
     private void countFailed(Failed failed) {
         List<String> combination = combination(failed.plan.spec().seed());
         int inARow = failuresInARow.merge(combination, 1, Integer::sum);
+        if (failed.isOfEnvironment) {
+            environment.noteIncident(
+                    "%s: seed %s: %s"
+                            .formatted(
+                                    turn.campaign().name(), failed.plan.spec().seed(), failed.why));
+        }
         turn.count(ExitCode.FAILED);
         turn.tested().addUndecided(failed.why, command(arguments(failed.plan.spec().seed())));
         // The attempt counts as the bug's turn, so that other bugs get theirs.
@@ -391,7 +389,7 @@ final class RecordedRuns {
     private void countJudged(Judged judged) throws InterruptedException {
         long seed = judged.plan.spec().seed();
         Judgement judgement = judged.run.judgement();
-        RunSummary summary = RunSummary.read(judged.directory);
+        RunSummary summary = judged.run.summarize(judged.directory);
         failuresInARow.remove(combination(seed));
         turn.count(ExitCode.of(judgement.verdict()));
         turn.doubtIfUnchecked(judged.plan, judgement, judged.command);

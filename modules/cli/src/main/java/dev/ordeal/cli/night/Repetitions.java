@@ -53,7 +53,7 @@ final class Repetitions {
                         bug,
                         !isLuck
                                 && !(judgement.verdict() instanceof Verdict.Undecided)
-                                && !BugId.of(bug.signature()).isIn(judgement));
+                                && BugId.of(bug.signature()).findIn(judgement).isEmpty());
             }
         }
     }

@@ -1,6 +1,5 @@
 package dev.ordeal.cli.night;
 
-import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.cli.run.StoredTests;
 import dev.ordeal.results.night.Signature;
@@ -8,8 +7,6 @@ import dev.ordeal.search.regression.Regression;
 import dev.ordeal.search.regression.RegressionFile;
 import dev.ordeal.search.regression.Retest;
 import dev.ordeal.search.triage.Violation;
-import dev.ordeal.workloads.execute.DockerEngine;
-import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.session.Program;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -20,12 +17,7 @@ import java.util.List;
 
 /// Runs campaigns of `plans`: a [Retest] of each file, on its own cluster. The files share the time, but each
 /// gets enough tries for a verdict. Those that do not fit before the deadline are skipped.
-record StoredPlans(
-        Violations violations,
-        NightTriage triage,
-        NightEnvironment environment,
-        Path results,
-        PrintWriter out) {
+record StoredPlans(Violations violations, NightTriage triage, Path results, PrintWriter out) {
     /// @param lastSkipped the files that the last night skipped; this one begins there
     void search(Turn turn, List<String> lastSkipped) throws InterruptedException {
         List<Path> files = new ArrayList<>(turn.campaign().plans());
@@ -58,14 +50,9 @@ record StoredPlans(
         Regression planted = stored.with(stored.plan().planting(turn.campaign().bug()));
         Retest retest =
                 new Retest(results, turn.deadline(), budget).withSeed(turn.seeds().firstFresh());
-        RunSpec spec = stored.plan().spec();
         Retest.Result result = retest.run(planted);
-        if (result.answer() != Retest.Answer.COULD_NOT_TELL) {
-            environment.noteVerdict(spec);
-        } else if (DockerEngine.isAway(spec)
-                && environment.awaitEngine(spec, () -> turn.hasTimeFor(spec.time()))) {
-            turn.addBound(new Bound(Bound.Kind.INCIDENT, file + " was repeated after an incident"));
-            result = retest.run(planted);
+        if (result.answer() == Retest.Answer.COULD_NOT_TELL) {
+            turn.postponeIfTemporary(file + ": " + result.sentence());
         }
         if (result.answer() == Retest.Answer.COULD_NOT_TELL && turn.deadline().isCancelled()) {
             return false;

@@ -5,12 +5,14 @@ import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.judge.ExcuseQuotes;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.search.Search;
 import dev.ordeal.search.Try;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.EnvironmentFailures;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
@@ -189,6 +191,21 @@ final class Turn {
     /// Whether work of this length would end before the [#deadline].
     boolean hasTimeFor(Duration work) {
         return !deadline.isCancelled() && seconds() + work.toMillis() / 1e3 <= share.limitSeconds();
+    }
+
+    /// Whether work of this length still fits into its share after a pause, in which the environment may recover.
+    boolean canWaitFor(Duration work) {
+        return !deadline.isCancelled() && secondsLeft() >= work.plus(Backoff.FIRST).toSeconds();
+    }
+
+    /// Ends this turn if the environment is the reason why some work has no verdict, and the campaign can wait. The campaign gets
+    /// another turn after a pause, which begins with that work.
+    ///
+    /// @throws ClusterException.EnvironmentFailed to end the turn
+    void postponeIfTemporary(String reason) {
+        if (EnvironmentFailures.isTemporary(reason) && canWaitFor(Duration.ZERO)) {
+            throw new ClusterException.EnvironmentFailed(reason);
+        }
     }
 
     /// Happens when the campaign has used up its share and the night's reserve, or when the night is stopped.

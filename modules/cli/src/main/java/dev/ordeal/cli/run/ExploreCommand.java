@@ -21,6 +21,7 @@ import dev.ordeal.search.guided.Space;
 import dev.ordeal.search.triage.KnownBugs;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.EnvironmentFailures;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.NextSteps;
 import dev.ordeal.workloads.session.Program;
@@ -185,8 +186,9 @@ public final class ExploreCommand extends OrdealCommand {
                                                 typed(Set.of("--seed", "--resume", "--tries"))),
                                         chosen));
         SearchSummary summary;
+        SearchPrinter printer = new SearchPrinter(record, keepGoing);
         try (Journal journal = openJournal(space);
-                SearchPrinter printer = new SearchPrinter(record, keepGoing)) {
+                printer) {
             Exploration exploration =
                     new Exploration(space, journal, record.results(), known, printer);
             exploration.offer(List.of(NextSteps.repeatSearchWith(repeat), resume));
@@ -204,6 +206,14 @@ public final class ExploreCommand extends OrdealCommand {
                         exploration.run(
                                 master.campaign(), budget, shrinking(space, budget), mostTries);
             }
+        } catch (RuntimeException | OutOfMemoryError e) {
+            if (!printer.hasFound() || !EnvironmentFailures.isShortage(e)) {
+                throw e;
+            }
+            messages.println(
+                    "VIOLATED: the search has found the bugs above, and then had to end: "
+                            + EnvironmentFailures.describeShortage(e));
+            return ExitCode.VIOLATED.number();
         }
         SearchText.print(summary, messages);
         known.notes().forEach(note -> messages.println("note: " + Printable.line(note)));

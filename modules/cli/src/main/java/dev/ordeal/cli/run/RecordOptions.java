@@ -69,7 +69,9 @@ final class RecordOptions {
     void printViolation(JudgedRun judged, RunDirectory run) {
         PrintWriter messages = messages();
         messages.print(verbose ? judged.text() : judged.brief());
-        messages.println("report: " + run.report());
+        if (judged.report() != null) {
+            messages.println("report: " + run.report());
+        }
         messages.println(NextSteps.repeat(run).toLine());
         messages.println(NextSteps.keep(run).toLine());
     }

@@ -94,6 +94,11 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
                                                 .titleFor(finding.violation().sentence()))));
     }
 
+    /// Whether it has printed a new bug.
+    boolean hasFound() {
+        return hasFound;
+    }
+
     @Override
     public boolean stopsAtNewBug() {
         return !keepGoing;

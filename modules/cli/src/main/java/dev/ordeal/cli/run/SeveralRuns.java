@@ -20,8 +20,10 @@ import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.control.RunException;
+import dev.ordeal.workloads.session.EnvironmentFailures;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
+import dev.ordeal.workloads.session.JudgedRun;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,9 +94,15 @@ final class SeveralRuns implements Search.Listener<Run> {
                             index -> command.scenario(command.spec(seeds.first() + index)),
                             this::run,
                             this);
-        } catch (RunException | ClusterException e) {
-            // Nothing was started, because this machine cannot do it.
-            rest = new Rest(ExitCode.FAILED, Failure.inOneLine(e));
+        } catch (RuntimeException | OutOfMemoryError e) {
+            if (EnvironmentFailures.isShortage(e)) {
+                rest = new Rest(ExitCode.UNDECIDED, EnvironmentFailures.describeShortage(e));
+            } else if (e instanceof RunException || e instanceof ClusterException) {
+                // Nothing was started, because this machine cannot do it.
+                rest = new Rest(ExitCode.FAILED, Failure.inOneLine(e));
+            } else {
+                throw e;
+            }
         } finally {
             cancellation.cancel();
         }
@@ -102,8 +110,16 @@ final class SeveralRuns implements Search.Listener<Run> {
             rest = new Rest(ExitCode.UNDECIDED, "interrupted");
         }
         if (!runs.isEmpty()) {
-            directoryOf(runs.getLast()).publish();
+            pointAtLastRun();
             listRuns();
+        }
+    }
+
+    private void pointAtLastRun() {
+        try {
+            directoryOf(runs.getLast()).publish();
+        } catch (RecordException e) {
+            messages.println(e.getMessage());
         }
     }
 
@@ -161,10 +177,10 @@ final class SeveralRuns implements Search.Listener<Run> {
         TerminalRun run = new TerminalRun(how, scenario, repeat, options);
         String name = run.directory().path().getFileName().toString();
         try {
-            run.run(executor);
-            return new Run(name, RunSummary.read(run.directory()));
+            JudgedRun judged = run.run(executor);
+            return new Run(name, judged.summarize(run.directory()));
         } catch (RuntimeException e) {
-            if (!Files.exists(run.directory().path())) {
+            if (!Files.exists(run.directory().path()) || EnvironmentFailures.isShortage(e)) {
                 throw e;
             }
             return new Run(name, RunSummary.read(run.directory()).failed(Failure.inOneLine(e)));

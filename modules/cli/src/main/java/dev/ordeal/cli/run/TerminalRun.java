@@ -15,6 +15,7 @@ import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.EnvironmentFailures;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
@@ -89,6 +90,9 @@ final class TerminalRun {
             if (e instanceof WrongArgument
                     || Failure.unwrapped(e) instanceof InvalidSystemException) {
                 throw e; // Main reports a mistake of the user.
+            }
+            if (EnvironmentFailures.isShortage(e)) {
+                throw e; // Main gives the verdict, as for a shortage before the run.
             }
             if (Failure.unwrapped(e) instanceof OldVersionException missing) {
                 throw missing;

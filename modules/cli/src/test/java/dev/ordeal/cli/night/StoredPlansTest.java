@@ -44,10 +44,7 @@ final class StoredPlansTest {
         Suite suite =
                 new Suite("suite", Duration.ZERO, true, 1, 10, Retention.ALL, Map.of(), List.of());
         NightTriage triage = new NightTriage(violations, suite, results, out);
-        try (NightEnvironment environment = new NightEnvironment(ledger, out)) {
-            new StoredPlans(violations, triage, environment, results, out)
-                    .search(turn, files.subList(1, 3));
-        }
+        new StoredPlans(violations, triage, results, out).search(turn, files.subList(1, 3));
 
         assertThat(turn.counts().runs()).isZero();
         assertThat(turn.counts().tested().skipped())

@@ -71,6 +71,22 @@ public record Night(
                 .toList();
     }
 
+    public Night withBounds(List<Bound> others) {
+        return new Night(
+                night,
+                suite,
+                revision,
+                startedAt,
+                endedAt,
+                exitCode,
+                sentence,
+                campaigns,
+                signatures,
+                warnings,
+                others,
+                notes);
+    }
+
     public boolean hasEnded() {
         return !endedAt.isEmpty();
     }

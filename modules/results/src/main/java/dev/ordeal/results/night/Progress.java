@@ -41,6 +41,10 @@ public record Progress(
         return new Progress(input, before, night, done, ended, found, repetitions, bugs);
     }
 
+    public Progress withNight(Night other) {
+        return new Progress(input, before, other, done, ended, found, repetitions, pending);
+    }
+
     /// All bugs of the night so far.
     public List<Sightings> bugs() {
         return Stream.concat(found.stream(), pending.stream()).toList();

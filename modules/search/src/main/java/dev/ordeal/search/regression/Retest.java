@@ -19,6 +19,7 @@ import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.execute.SessionOptions;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.control.RunException;
+import dev.ordeal.workloads.session.EnvironmentFailures;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
@@ -116,6 +117,16 @@ public final class Retest {
         } catch (OldVersionException e) {
             return new Result(
                     Answer.COULD_NOT_TELL, 0, 0, "UNDECIDED: " + e.getMessage(), Optional.empty());
+        } catch (RuntimeException | OutOfMemoryError e) {
+            if (!EnvironmentFailures.isShortage(e)) {
+                throw e;
+            }
+            return new Result(
+                    Answer.COULD_NOT_TELL,
+                    0,
+                    0,
+                    "UNDECIDED: " + EnvironmentFailures.describeShortage(e),
+                    Optional.empty());
         }
     }
 

@@ -160,6 +160,11 @@ public record RunSummary(
     }
 
     public RunSummary failed(String why) {
+        return withVerdict(FAILED, why);
+    }
+
+    /// The same run with this verdict, and without figures.
+    public RunSummary withVerdict(String word, String why) {
         return new RunSummary(
                 startedAt,
                 system,
@@ -169,7 +174,7 @@ public record RunSummary(
                 faults,
                 seed,
                 bug,
-                FAILED,
+                word,
                 Descriptions.cut(Printable.line(why), MAX_SENTENCE),
                 List.of(),
                 List.of(),
