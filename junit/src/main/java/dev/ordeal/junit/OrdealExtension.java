@@ -1,20 +1,16 @@
 package dev.ordeal.junit;
 
-import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.junit.jupiter.api.extension.ConditionEvaluationResult.disabled;
 import static org.junit.jupiter.api.extension.ConditionEvaluationResult.enabled;
 
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Histories;
-import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.publish.Publication;
 import dev.ordeal.search.regression.RegressionFile;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.workload.TestProperties;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +64,15 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         }
         Optional<String> given = findSetting(context, "ordeal.folder");
         Path folder = given.map(Path::of).orElseGet(Seeds::usualFolder);
-        Seeds seeds = new Seeds(context.getRequiredTestClass(), method.getName(), folder);
+        Seeds seeds =
+                new Seeds(
+                        context.getRequiredTestClass(),
+                        method.getName(),
+                        nameTest(context),
+                        folder);
+        // Tests that are given a folder of their own wait only for each other.
+        Path lock =
+                given.isPresent() ? folder.toAbsolutePath().resolve(".lock") : MachineLock.OF_USER;
         AtomicInteger failures = new AtomicInteger();
         Optional<String> only = findSetting(context, "ordeal.seed");
         Optional<Path> replayed = findSetting(context, PLAN).map(Path::of);
@@ -76,11 +81,11 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
                     findSeed(replayed.get())
                             .or(() -> only.map(Long::valueOf))
                             .orElse(test.firstSeed());
-            return Stream.of(new Invocation(test, seeds, failures, seed, REPLAY, null));
+            return Stream.of(new Invocation(test, seeds, lock, failures, seed, REPLAY, null));
         }
         if (only.isPresent()) {
             long seed = Long.parseLong(only.get());
-            return Stream.of(new Invocation(test, seeds, failures, seed, null, null));
+            return Stream.of(new Invocation(test, seeds, lock, failures, seed, null, null));
         }
         Optional<String> wanted = findSetting(context, "ordeal.seeds");
         int count = wanted.map(Integer::valueOf).orElse(test.seeds());
@@ -89,12 +94,28 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         for (Map.Entry<String, Path> plan : seeds.plans().entrySet()) {
             long seed = findSeed(plan.getValue()).orElse(first);
             invocations.add(
-                    new Invocation(test, seeds, failures, seed, plan.getKey(), plan.getValue()));
+                    new Invocation(
+                            test, seeds, lock, failures, seed, plan.getKey(), plan.getValue()));
         }
         for (long seed : seeds.next(first, count)) {
-            invocations.add(new Invocation(test, seeds, failures, seed, null, null));
+            invocations.add(new Invocation(test, seeds, lock, failures, seed, null, null));
         }
         return invocations.stream();
+    }
+
+    /// Returns the qualified name of the test, such as `com.example.CacheTest.WhenFull.evicts`. It names the classes that JUnit runs,
+    /// because several may have inherited the same method or nested class.
+    private static String nameTest(ExtensionContext context) {
+        List<Class<?>> classes =
+                Stream.iterate(context, Objects::nonNull, inner -> inner.getParent().orElse(null))
+                        .<Class<?>>flatMap(level -> level.getTestClass().stream())
+                        .distinct()
+                        .toList()
+                        .reversed();
+        StringJoiner name =
+                new StringJoiner(".").add(classes.getFirst().getName().replace('$', '.'));
+        classes.stream().skip(1).forEach(nested -> name.add(nested.getSimpleName()));
+        return name.add(context.getRequiredTestMethod().getName()).toString();
     }
 
     /// Returns one of our properties, or else its variable, such as `ORDEAL_SEED`. Gradle passes only variables on to the tests.
@@ -110,10 +131,12 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
                 .map(SystemName::seed);
     }
 
+    /// @param lock the file of its [MachineLock]
     /// @param plan the name of a plan in the corpus; null: the seed makes the plan
     private record Invocation(
             OrdealTest test,
             Seeds seeds,
+            Path lock,
             AtomicInteger failures,
             long seed,
             @Nullable String plan,
@@ -129,39 +152,26 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
 
         @Override
         public List<Extension> getAdditionalExtensions() {
-            Path own = seeds.folder(getDisplayName(0).replace(' ', '-'));
-            // The replayed plan may be that of an earlier replay.
-            Path folder = plan != null && planFile == null ? created(own) : emptied(own);
-            Ordeal ordeal = new Ordeal(seed, folder, planFile, false);
+            InvocationFolder folder =
+                    InvocationFolder.claim(seeds.folder(), getDisplayName(0).replace(' ', '-'));
+            Ordeal ordeal = new Ordeal(seed, folder.path(), planFile, false);
             if (!test.model().isEmpty()) {
                 ordeal.expect(test.model());
             }
             Repeatable repeatable = test.repeatable() ? new Repeatable(seed, ordeal, test) : null;
-            OfSeed ofSeed = new OfSeed(this, getDisplayName(0), ordeal, repeatable);
-            return repeatable == null ? List.of(ofSeed) : List.of(ofSeed, repeatable);
-        }
-
-        private static Path emptied(Path folder) {
-            try {
-                Folders.delete(folder);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            return created(folder);
-        }
-
-        private static Path created(Path folder) {
-            try {
-                return Files.createDirectories(folder);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            OfSeed ofSeed = new OfSeed(this, getDisplayName(0), folder, ordeal, repeatable);
+            MachineLock alone = new MachineLock(lock);
+            return repeatable == null ? List.of(alone, ofSeed) : List.of(alone, ofSeed, repeatable);
         }
     }
 
     /// @param repeatable null: the test runs in this JVM
     private record OfSeed(
-            Invocation invocation, String name, Ordeal ordeal, @Nullable Repeatable repeatable)
+            Invocation invocation,
+            String name,
+            InvocationFolder folder,
+            Ordeal ordeal,
+            @Nullable Repeatable repeatable)
             implements ExecutionCondition,
                     ParameterResolver,
                     BeforeEachCallback,
@@ -187,6 +197,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
                     new TestInvocation(
                             invocation.seeds().owner(),
                             context.getRequiredTestMethod(),
+                            invocation.seeds().test(),
                             findSetting(context, PLAN).map(Path::of).orElse(null),
                             findSetting(context, "ordeal.cluster").orElse(null),
                             findSetting(context, "ordeal.keep")
@@ -336,27 +347,34 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             return "to repeat: %s%n".formatted(command.format());
         }
 
+        /// Attaches the masked reports to the result of the test, from where builds upload them.
         private void publish(ExtensionContext context) {
             try {
-                context.publishDirectory("ordeal-" + name.replace(' ', '-'), this::copyFiles);
+                context.publishDirectory(
+                        "ordeal-" + name.replace(' ', '-'),
+                        new Publication(ordeal.folder())::copyTo);
             } catch (JUnitException | NoSuchMethodError e) {
                 // Nobody keeps files, or JUnit is older than 5.12. The message names their folder.
             }
         }
 
-        private void copyFiles(Path to) throws IOException {
-            try (Stream<Path> files = Files.walk(ordeal.folder())) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    Path copy = to.resolve(ordeal.folder().relativize(file).toString());
-                    Files.createDirectories(copy.getParent());
-                    Files.copy(file, copy, REPLACE_EXISTING);
-                }
+        @Override
+        public void testSuccessful(ExtensionContext context) {
+            // The next replay may be of the plan that this one has stored.
+            if (invocation.plan() == null || invocation.planFile() != null) {
+                folder.release();
             }
+            note(false);
         }
 
         @Override
-        public void testSuccessful(ExtensionContext context) {
-            note(false);
+        public void testDisabled(ExtensionContext context, Optional<String> reason) {
+            folder.deleteIfEmpty();
+        }
+
+        @Override
+        public void testAborted(ExtensionContext context, Throwable cause) {
+            folder.deleteIfEmpty();
         }
 
         @Override

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(OrdealExtension.class)
 @ResourceLock(OrdealTest.MACHINE)
 public @interface OrdealTest {
-    /// The resource lock that keeps two ordeals from running at the same time.
+    /// The resource lock that keeps two ordeals of one JVM from running at the same time. A file lock does so between JVMs.
     String MACHINE = "dev.ordeal.machine";
 
     /// The number of seeds: `firstSeed`, `firstSeed + 1`, …

@@ -44,8 +44,7 @@ record RerunCommand(
     }
 
     String formatForMaven() {
-        String type = testClass.getName().substring(testClass.getName().lastIndexOf('.') + 1);
-        String selector = type + "#" + method;
+        String selector = testClass.getName() + "#" + method;
         List<String> words = new ArrayList<>(List.of("mvn", "test"));
         words.add("-Dtest=" + (selector.contains("$") ? quoted(selector) : selector));
         settings.forEach((name, value) -> words.add("-D" + name + "=" + quoted(value)));

@@ -18,25 +18,28 @@ import java.util.stream.Stream;
 
 /// The seeds of one test: the next ones, and those that failed.
 ///
+/// @param test its qualified name
 /// @param build where the results of tests are
-record Seeds(Class<?> owner, String method, Path build) {
+record Seeds(Class<?> owner, String method, String test, Path build) {
     /// How many seeds a test runs if it does not say.
     static final int USUAL_COUNT = 10;
 
-    private String test() {
-        return owner.getSimpleName() + "." + method;
+    /// The names under which the test resources may have its seeds and plans. Classes with the same simple name share the first.
+    private Stream<String> listResourceNames() {
+        return Stream.of(owner.getSimpleName() + "." + method, test).distinct();
     }
 
     List<Long> next(long first, int count) {
-        Set<Long> seeds = new LinkedHashSet<>(corpus());
+        Set<Long> seeds = new LinkedHashSet<>();
+        listResourceNames().map(this::readCorpus).forEach(seeds::addAll);
         seeds.addAll(failed());
         LongStream.range(first, first + count).forEach(seeds::add);
         return List.copyOf(seeds);
     }
 
-    private List<Long> corpus() {
+    private List<Long> readCorpus(String name) {
         try (InputStream in =
-                owner.getClassLoader().getResourceAsStream("ordeal/" + test() + ".seeds")) {
+                owner.getClassLoader().getResourceAsStream("ordeal/" + name + ".seeds")) {
             if (in == null) {
                 return List.of();
             }
@@ -54,25 +57,28 @@ record Seeds(Class<?> owner, String method, Path build) {
     /// The plans of the corpus by name: the files `ordeal/CLASS.METHOD/NAME.json` among the test resources.
     SortedMap<String, Path> plans() {
         SortedMap<String, Path> plans = new TreeMap<>();
-        Path folder = findRegressionDirectory();
-        if (!Files.isDirectory(folder)) {
-            return plans;
-        }
+        listResourceNames()
+                .map(this::findRegressionDirectory)
+                .filter(Files::isDirectory)
+                .forEach(folder -> addPlans(folder, plans));
+        return plans;
+    }
+
+    private static void addPlans(Path folder, SortedMap<String, Path> plans) {
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.filter(one -> one.toString().endsWith(".json")).toList()) {
                 String name = file.getFileName().toString();
                 plans.put(name.substring(0, name.length() - 5), file);
             }
-            return plans;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /// Prefers the sources, because a file that was just kept there is not on the class path until the next build.
-    private Path findRegressionDirectory() {
-        Path sources = TestInvocation.regressionDirectory(owner, method);
-        URL resource = owner.getClassLoader().getResource("ordeal/" + test());
+    private Path findRegressionDirectory(String name) {
+        Path sources = TestInvocation.regressionDirectory(name);
+        URL resource = owner.getClassLoader().getResource("ordeal/" + name);
         try {
             return Files.isDirectory(sources)
                             || resource == null
@@ -91,12 +97,13 @@ record Seeds(Class<?> owner, String method, Path build) {
         return Path.of(gradle ? "build" : "target", "ordeal");
     }
 
-    Path folder(String invocation) {
-        return build.resolve(test()).resolve(invocation);
+    /// The folder that has the folders of its invocations.
+    Path folder() {
+        return build.resolve(test);
     }
 
     private Path file() {
-        return build.resolve(test() + ".failed-seeds");
+        return build.resolve(test + ".failed-seeds");
     }
 
     List<Long> failed() {

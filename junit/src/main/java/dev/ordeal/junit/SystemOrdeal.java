@@ -261,7 +261,7 @@ public final class SystemOrdeal {
         return this;
     }
 
-    /// Writes a violation to `src/test/resources/ordeal/CLASS.METHOD/`, as `-Dordeal.keep=true` does. From then on, the test first
+    /// Writes a violation to `src/test/resources/ordeal/PACKAGE.CLASS.METHOD/`, as `-Dordeal.keep=true` does. From then on, the test first
     /// retests it.
     public SystemOrdeal keep() {
         keeps = true;

@@ -8,24 +8,25 @@ import org.jspecify.annotations.Nullable;
 /// What JUnit and the user's properties say about one invocation of a test with a whole system.
 ///
 /// @param testClass the class of the instance, which may have inherited the method
+/// @param name the qualified name of the test
 /// @param replayedPlan from `-Dordeal.plan`; null: none
 /// @param cluster from `-Dordeal.cluster`; null: the test's own
 /// @param keeps from `-Dordeal.keep`
 record TestInvocation(
         Class<?> testClass,
         Method method,
+        String name,
         @Nullable Path replayedPlan,
         @Nullable String cluster,
         boolean keeps) {
 
     /// The directory of the test's regression files, among its resources.
     Path regressionDirectory() {
-        return regressionDirectory(testClass, method.getName());
+        return regressionDirectory(name);
     }
 
-    static Path regressionDirectory(Class<?> testClass, String method) {
-        return Ordeal.projectFile(
-                "src/test/resources/ordeal/" + testClass.getSimpleName() + "." + method);
+    static Path regressionDirectory(String test) {
+        return Ordeal.projectFile("src/test/resources/ordeal/" + test);
     }
 
     /// The command that runs a stored plan with this test.

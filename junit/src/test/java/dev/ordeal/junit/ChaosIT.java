@@ -186,7 +186,8 @@ final class ChaosIT {
         events.assertStatistics(stats -> stats.succeeded(1).failed(0));
         assertThat(
                         Files.readString(
-                                folder.resolve("Users.whatIsInAFileSurvives/seed-1/history.jsonl")))
+                                folder.resolve(
+                                        "dev.ordeal.junit.ChaosIT.Users.whatIsInAFileSurvives/seed-1/history.jsonl")))
                 .contains("\"process\":\"nemesis\"", "refuses connections");
     }
 

@@ -54,7 +54,9 @@ final class KeptFindingIT {
                 .singleElement()
                 .asString()
                 .contains("plan restart: VIOLATED: still there, in the replay", "panic: restarted");
-        assertThat(directory.resolve("Store.survivesRestarts/plan-restart/latest/plan.json"))
+        assertThat(
+                        directory.resolve(
+                                "dev.ordeal.junit.KeptFindingIT.Store.survivesRestarts/plan-restart/latest/plan.json"))
                 .content()
                 .contains("\"cluster\": \"virtual\"");
     }

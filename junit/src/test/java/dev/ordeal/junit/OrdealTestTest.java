@@ -231,9 +231,11 @@ final class OrdealTestTest {
                         "seed " + seed + ": VIOLATED: impossible count of hits: process ")
                 .hasMessageContaining("Evidence 1 (linearizable counter)")
                 .hasMessageContaining(
-                        "to repeat: mvn test -Dtest='OrdealTestTest$Users#updatesAreLost' -Dordeal.seed="
+                        "to repeat: mvn test -Dtest='dev.ordeal.junit.OrdealTestTest$Users#updatesAreLost' -Dordeal.seed="
                                 + seed);
-        Path left = folder.resolve("Users.updatesAreLost").resolve("seed-" + seed);
+        Path left =
+                folder.resolve("dev.ordeal.junit.OrdealTestTest.Users.updatesAreLost")
+                        .resolve("seed-" + seed);
         assertThat(left.resolve("report.html")).content().contains("VIOLATED");
         assertThatThrownBy(() ->
                         assertThat(history(left.resolve("history.jsonl")))
@@ -241,7 +243,8 @@ final class OrdealTestTest {
                 .isInstanceOf(AssertionFailedError.class);
         assertThat(results.testEvents().fileEntryPublished().count())
                 .isEqualTo(results.testEvents().failed().count());
-        assertThat(folder.resolve("published/ordeal-seed-" + seed + "/history.jsonl")).exists();
+        assertThat(folder.resolve("published/ordeal-seed-" + seed).toFile().list())
+                .containsExactly("report.html");
     }
 
     @Test
@@ -259,14 +262,23 @@ final class OrdealTestTest {
     @Test
     void seedsThatFailedRunFirstUntilTheyPass() throws IOException {
         run("theThirdSeedFails").testEvents().assertStatistics(stats -> stats.failed(1));
-        assertThat(Files.readString(folder.resolve("Users.theThirdSeedFails.failed-seeds")))
+        assertThat(
+                        Files.readString(
+                                folder.resolve(
+                                        "dev.ordeal.junit.OrdealTestTest.Users.theThirdSeedFails.failed-seeds")))
                 .isEqualTo("3\n");
         Users.seen.clear();
         run("theThirdSeedFails");
         assertThat(Users.seen).containsExactly(3L, 1L, 2L, 4L, 5L);
-        Files.writeString(folder.resolve("Users.theThirdSeedFails.failed-seeds"), "2\n");
+        Files.writeString(
+                folder.resolve(
+                        "dev.ordeal.junit.OrdealTestTest.Users.theThirdSeedFails.failed-seeds"),
+                "2\n");
         run("theThirdSeedFails");
-        assertThat(Files.readString(folder.resolve("Users.theThirdSeedFails.failed-seeds")))
+        assertThat(
+                        Files.readString(
+                                folder.resolve(
+                                        "dev.ordeal.junit.OrdealTestTest.Users.theThirdSeedFails.failed-seeds")))
                 .isEqualTo("3\n");
     }
 

@@ -186,7 +186,9 @@ final class RepeatableTest {
     @Test
     void nodesKeepWhatTheyWrote() {
         assertThat(run("aKilledProcessForgetsNothing")).isEmpty();
-        assertThat(folder.resolve("Users.aKilledProcessForgetsNothing/seed-1/report.html"))
+        assertThat(
+                        folder.resolve(
+                                "dev.ordeal.junit.RepeatableTest.Users.aKilledProcessForgetsNothing/seed-1/report.html"))
                 .content()
                 .contains("so no probe can be sent")
                 .doesNotContain(" opportunities");
@@ -207,7 +209,11 @@ final class RepeatableTest {
         String first = thrown.getFirst().toString();
         assertThat(first).contains("VIOLATED: impossible count").contains("-Dordeal.seed=");
         String seed = first.replaceFirst("(?s).*-Dordeal.seed=(\\d+).*", "$1");
-        Path history = folder.resolve("Users.aHitIsLost/seed-" + seed + "/history.jsonl");
+        Path history =
+                folder.resolve(
+                        "dev.ordeal.junit.RepeatableTest.Users.aHitIsLost/seed-"
+                                + seed
+                                + "/history.jsonl");
         byte[] recorded = Files.readAllBytes(history);
         for (int again = 0; again < 2; again++) {
             assertThat(run("aHitIsLost", "ordeal.seed", seed))

@@ -24,7 +24,7 @@ final class RerunCommandTest {
     void mavenGetsOptionsAndTakesSecretsFromVariables() {
         assertThat(command.formatForMaven())
                 .isEqualTo(
-                        "mvn test -Dtest='Map$Entry#holds' -Dordeal.seed=7 '-Dlevel=read committed & more' -Duse.token=true -Ddb.password=\"$DB_PASSWORD\" -DdbUrl=\"$DB_URL\"");
+                        "mvn test -Dtest='java.util.Map$Entry#holds' -Dordeal.seed=7 '-Dlevel=read committed & more' -Duse.token=true -Ddb.password=\"$DB_PASSWORD\" -DdbUrl=\"$DB_URL\"");
     }
 
     @Test

@@ -344,7 +344,8 @@ final class TypedTestsIT {
     @Test
     void aCorrectServerIsValidAsAProcess() throws IOException {
         assertThat(run("correct", Map.of())).isEqualTo(UserTests.PASSED);
-        Path record = folder.resolve("left/Users.correct/seed-1/latest");
+        Path record =
+                folder.resolve("left/dev.ordeal.junit.TypedTestsIT.Users.correct/seed-1/latest");
         assertThat(record.resolve("plan.json"))
                 .content()
                 .contains("test:" + Users.class.getName() + "#correct", "visit one");
@@ -368,7 +369,9 @@ final class TypedTestsIT {
         needsSimulation();
         assertThat(run("correct", Map.of("ordeal.cluster", "simulation")))
                 .isEqualTo(UserTests.PASSED);
-        assertThat(folder.resolve("left/Users.correct/seed-1/latest/plan.json"))
+        assertThat(
+                        folder.resolve(
+                                "left/dev.ordeal.junit.TypedTestsIT.Users.correct/seed-1/latest/plan.json"))
                 .content()
                 .contains("\"virtual\"");
     }
@@ -378,7 +381,9 @@ final class TypedTestsIT {
     void theSameTestIsValidOnTestcontainers() {
         assertThat(run("correct", Map.of("ordeal.cluster", "testcontainers")))
                 .isEqualTo(UserTests.PASSED);
-        assertThat(folder.resolve("left/Users.correct/seed-1/latest/plan.json"))
+        assertThat(
+                        folder.resolve(
+                                "left/dev.ordeal.junit.TypedTestsIT.Users.correct/seed-1/latest/plan.json"))
                 .content()
                 .contains("\"docker\"");
     }
@@ -435,7 +440,9 @@ final class TypedTestsIT {
                         "the replay is the same as the recorded run",
                         "kept in:");
         try (Stream<Path> kept =
-                Files.list(folder.resolve("src/test/resources/ordeal/Users.forgetful"))) {
+                Files.list(
+                        folder.resolve(
+                                "src/test/resources/ordeal/dev.ordeal.junit.TypedTestsIT.Users.forgetful"))) {
             assertThat(kept)
                     .singleElement()
                     .satisfies(file ->
@@ -485,7 +492,9 @@ final class TypedTestsIT {
         String failure =
                 UserTests.run(Outer.Inner.class, "twice", folder.resolve("left"), Map.of());
         assertThat(failure).contains("VIOLATED");
-        assertThat(folder.resolve("left/Inner.twice/seed-1/latest/plan.json"))
+        assertThat(
+                        folder.resolve(
+                                "left/dev.ordeal.junit.TypedTestsIT.Outer.Inner.twice/seed-1/latest/plan.json"))
                 .content()
                 .contains("Inner#twice/2");
     }
@@ -524,7 +533,10 @@ final class TypedTestsIT {
                 .containsPattern("to replay: .* -Dsums.forgets=true");
         Path plan = Path.of(findPlan(found));
         Path kept =
-                Folders.list(folder.resolve("src/test/resources/ordeal/Users.optional")).getFirst();
+                Folders.list(
+                                folder.resolve(
+                                        "src/test/resources/ordeal/dev.ordeal.junit.TypedTestsIT.Users.optional"))
+                        .getFirst();
         for (Path file : List.of(plan.resolveSibling("origin.json"), kept)) {
             assertThat(file)
                     .content()

@@ -518,7 +518,7 @@ final class DocumentsIT {
         events.assertStatistics(stats -> stats.succeeded(1).failed(0).aborted(0));
         assertThat(
                         folder.resolve(
-                                "left/RedisTest.everybodySeesTheNewestValue/seed-1/history.jsonl"))
+                                "left/com.example.RedisTest.everybodySeesTheNewestValue/seed-1/history.jsonl"))
                 .content()
                 .contains("kill all", "refuses connections", "runs and answers");
     }

@@ -60,7 +60,7 @@ final class RaftContainersIT {
         Ordeal ordeal = new Ordeal(1, folder, null, false);
         ordeal.invocation =
                 new TestInvocation(
-                        getClass(), info.getTestMethod().orElseThrow(), null, null, false);
+                        getClass(), info.getTestMethod().orElseThrow(), "test", null, null, false);
         SystemOrdeal test =
                 new RaftCluster(3)
                         .withBug("follower-read")

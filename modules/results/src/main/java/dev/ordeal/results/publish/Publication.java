@@ -26,7 +26,7 @@ public record Publication(Path results) {
     /// written, but only with the secrets that are known by then.
     private static final List<String> REPORTS =
             List.of(
-                    "index.html",
+                    "{index,report}.html",
                     "runs.jsonl",
                     "runs/*/{*.html,finding.md,junit.xml,summary.json,finding.json,parents.json}",
                     "searches/*/{index.html,summary.json,parents.json}",
