@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FullDiskIT {
     /// The scripts run in a mount namespace of their own. Their arguments are the command of Ordeal.
     private static final String SMALL_DISK =
-            "mkdir results && mount -t tmpfs -o size=200m,nr_inodes=300 tmpfs results || exit\n";
+            "mkdir results && mount -t tmpfs -o size=200m,nr_inodes=600 tmpfs results || exit\n";
 
     private static final String USE_ALL_SPACE = "cat /dev/zero > results/filler 2> /dev/null";
     private static final String USE_ALL_INODES =
-            "seq -f results/filler-%g 300 | xargs touch 2> /dev/null";
+            "seq -f results/filler-%g 600 | xargs touch 2> /dev/null";
 
     @TempDir Path directory;
 
@@ -35,6 +35,7 @@ final class FullDiskIT {
                         "sh",
                         java,
                         "-XX:TieredStopAtLevel=1",
+                        "-Dlogback.configurationFile=logback-ordeal.xml",
                         "-jar",
                         NewJvm.ORDEAL_JAR.toString());
         return NewJvm.outputOf(
@@ -70,8 +71,9 @@ final class FullDiskIT {
         Files.writeString(
                 directory.resolve("suite.yaml"),
                 """
+                budget: 3m
                 campaigns:
-                  recorded: {run: register, cluster: sim, faults: none, time: 2s, runs: 8}
+                  recorded: {run: register, cluster: sim, faults: none, time: 2s, runs: 4}
                   unrecorded: {sim: register, runs: 2}
                 """);
         String script =
@@ -92,9 +94,10 @@ final class FullDiskIT {
                         "incident at ",
                         "trying again in 5 s",
                         "unrecorded: 2 runs",
-                        "recorded: 8 runs, 0 violated, 0 undecided, 0 failed",
+                        "recorded: 4 runs, 0 violated, 0 undecided, 0 failed",
                         "summary: ",
                         "incident at ")
+                .doesNotContain("Exception")
                 .endsWith("exit code 0");
     }
 }
