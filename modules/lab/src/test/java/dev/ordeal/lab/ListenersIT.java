@@ -8,10 +8,13 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.live.LiveCluster;
+import dev.ordeal.nemesis.netns.NetnsCluster;
 import dev.ordeal.nemesis.process.ProcessCluster;
 import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.systems.RunPassword;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,9 +22,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
@@ -29,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Starts each built-in system, and each example that runs as plain processes, and looks at it as another user of the machine.
+/// Starts each built-in system on its default cluster, and each example that runs as plain processes, and looks at it as another user of the machine.
 /// The other examples have named services, which run only in networks of their own.
 final class ListenersIT {
     private static final Path EXAMPLES = Path.of(System.getProperty("ordeal.home"), "examples");
@@ -78,10 +83,29 @@ final class ListenersIT {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         EventLoop loop = new EventLoop();
         ClusterSpec spec =
-                new ClusterSpec(system.usualNodes(), folder, system)
+                new ClusterSpec(
+                                system.usualNodes(),
+                                RunDirectory.create(
+                                                folder, LocalDateTime.of(2027, 1, 1, 0, 0), "run")
+                                        .nodes(),
+                                system)
                         .withStartTimeout(Duration.ofMinutes(3));
-        try (LiveCluster cluster = ProcessCluster.create(spec, loop)) {
+        Set<String> unprotected = RunPreferences.of(system).unprotectedPorts();
+        try (LiveCluster cluster =
+                unprotected.isEmpty()
+                        ? ProcessCluster.create(spec, loop)
+                        : NetnsCluster.create(spec, loop)) {
             loop.runUntil(cluster.start());
+
+            for (String port : unprotected) {
+                Address published = cluster.placement(spec.ids().getFirst()).address(port);
+                assertThat(
+                                runAsAnotherUser(
+                                        "exec 3<> /dev/tcp/$1/$2",
+                                        published.host(),
+                                        Integer.toString(published.port())))
+                        .contains("Connection refused");
+            }
 
             assertThat(findListeners()).isNotEmpty().allMatch(address -> address.matches(LOOPBACK));
             assertThat(
@@ -103,11 +127,12 @@ final class ListenersIT {
         }
     }
 
-    /// Returns the TCP and UDP addresses at which the descendants of this process listen.
+    /// Returns the TCP and UDP addresses at which this process and its descendants listen.
     private List<String> findListeners() throws IOException {
         String descriptors =
-                ProcessHandle.current()
-                        .descendants()
+                Stream.concat(
+                                Stream.of(ProcessHandle.current()),
+                                ProcessHandle.current().descendants())
                         .map(process -> "/proc/" + process.pid() + "/fd")
                         .collect(Collectors.joining(" "));
         String open =

@@ -19,6 +19,7 @@ import dev.ordeal.nemesis.process.LocalProgram;
 import dev.ordeal.nemesis.process.ProcessClocks;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.Shell;
 import java.io.IOException;
 import java.time.Duration;
@@ -137,6 +138,9 @@ final class NetnsHost extends LocalHost {
         Objects.requireNonNull(published.get(node))
                 .forEach(
                         (port, door) -> targets.put(door, Objects.requireNonNull(there.get(port))));
+        RunPreferences.of(spec.systemOf(node)).unprotectedPorts().stream()
+                .map(there::get)
+                .forEach(targets.values()::remove);
         doors.put(node, new Doors(network().relay(), targets, () -> life(node) != Life.DEAD));
     }
 

@@ -4,6 +4,7 @@ import dev.ordeal.checker.io.SecretSink;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Where and on which date a system asks to be run, and what its output must not show.
 public interface RunPreferences {
@@ -13,7 +14,13 @@ public interface RunPreferences {
 
     /// The default of `--cluster`.
     default Optional<String> cluster() {
-        return Optional.empty();
+        return unprotectedPorts().isEmpty() ? Optional.empty() : Optional.of("netns");
+    }
+
+    /// The names of the ports that only other nodes need, and through which anybody could run programs or reach files. Such a system
+    /// runs in a network of its own by default, from which these ports are not published.
+    default Set<String> unprotectedPorts() {
+        return Set.of();
     }
 
     /// Whether the values of variables and fields with these names are secret, where the name alone would mislead.

@@ -189,7 +189,8 @@ public final class Variables {
         };
     }
 
-    static String encodeBase64(String text) {
+    /// Encodes the UTF-8 of a text.
+    public static String encodeBase64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -5,14 +5,16 @@ import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.SelfContained;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Hazelcast's atomic numbers and references, locks and queues. Up to version 3.8 they are the available structures, later those of
 /// the CP subsystem.
-public final class Hazelcast extends JavaSystem implements SelfContained {
+public final class Hazelcast extends JavaSystem implements SelfContained, RunPreferences {
     private static final String OLD = "3.8.3";
     private static final String AVAILABLE = "available";
 
@@ -64,5 +66,11 @@ public final class Hazelcast extends JavaSystem implements SelfContained {
     @Override
     public Claims claims() {
         return consistent() ? super.claims() : super.claims().and("queue", Claims.LINEARIZABLE);
+    }
+
+    /// A member deserializes Java objects from whoever connects, and runs them as tasks.
+    @Override
+    public Set<String> unprotectedPorts() {
+        return Set.of(PEER);
     }
 }

@@ -5,12 +5,15 @@ import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.SelfContained;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// The replicated map of jgroups-raft. Each node is a small program of ours with the library.
-public final class JgroupsRaft extends JavaSystem implements Leadership, SelfContained {
+public final class JgroupsRaft extends JavaSystem
+        implements Leadership, SelfContained, RunPreferences {
     public JgroupsRaft() {
         super("jgroups-raft", List.of("1.0.13", "1.1.4", "1.0.11", "1.0.10"));
         mode("dirty-reads", "a member answers reads from its own state, as its documentation says");
@@ -56,5 +59,11 @@ public final class JgroupsRaft extends JavaSystem implements Leadership, SelfCon
     @Override
     public Failover failover() {
         return Failover.AUTOMATIC;
+    }
+
+    /// A member deserializes Java objects from whoever connects.
+    @Override
+    public Set<String> unprotectedPorts() {
+        return Set.of(PEER);
     }
 }

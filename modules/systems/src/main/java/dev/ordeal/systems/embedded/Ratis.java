@@ -4,11 +4,13 @@ import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.SelfContained;
 import java.util.List;
+import java.util.Set;
 
 /// A map that Apache Ratis replicates. Each node is a small program of ours with the library.
-public final class Ratis extends JavaSystem implements Leadership, SelfContained {
+public final class Ratis extends JavaSystem implements Leadership, SelfContained, RunPreferences {
     public Ratis() {
         super("ratis", List.of("3.2.2", "3.3.0"));
         mode("stale-reads", "a server answers reads from its own state");
@@ -30,5 +32,11 @@ public final class Ratis extends JavaSystem implements Leadership, SelfContained
     @Override
     public Failover failover() {
         return Failover.AUTOMATIC;
+    }
+
+    /// A member writes the files of a snapshot for whoever connects.
+    @Override
+    public Set<String> unprotectedPorts() {
+        return Set.of(PEER);
     }
 }

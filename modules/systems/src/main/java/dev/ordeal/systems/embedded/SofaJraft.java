@@ -4,11 +4,14 @@ import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.SelfContained;
 import java.util.List;
+import java.util.Set;
 
 /// A map that SOFAJRaft replicates. Each node is a small program of ours with the library.
-public final class SofaJraft extends JavaSystem implements Leadership, SelfContained {
+public final class SofaJraft extends JavaSystem
+        implements Leadership, SelfContained, RunPreferences {
     public SofaJraft() {
         super("sofa-jraft", List.of("1.4.1"));
         mode("local-reads", "a member answers reads from its own state");
@@ -30,5 +33,11 @@ public final class SofaJraft extends JavaSystem implements Leadership, SelfConta
     @Override
     public Failover failover() {
         return Failover.AUTOMATIC;
+    }
+
+    /// A member deserializes Java objects from whoever connects.
+    @Override
+    public Set<String> unprotectedPorts() {
+        return Set.of(PEER);
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import dev.ordeal.descriptions.http.Endpoint;
 import dev.ordeal.descriptions.http.HttpConnection;
 import dev.ordeal.descriptions.http.HttpConnections;
+import dev.ordeal.descriptions.operations.Variables;
 import dev.ordeal.nemesis.system.Address;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +74,7 @@ public record JsonApi(Address server, String paths, String olderPaths) {
     }
 
     public static String base64(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+        return Variables.encodeBase64(text);
     }
 
     /// Decodes bytes. Many servers omit empty values, so a missing node is an empty text.

@@ -3,12 +3,13 @@ package dev.ordeal.systems.mariadb;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.RunPreferences;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /// MariaDB's cluster, as Debian has it: clients write on every node, and a transaction is certified against those of the others when it commits.
-public final class Galera extends MariaDb {
+public final class Galera extends MariaDb implements RunPreferences {
     /// The ports on which a node that joins receives what it lacks, as a whole or by transactions.
     private static final String STATE = "state";
 
@@ -31,6 +32,20 @@ public final class Galera extends MariaDb {
     @Override
     public Optional<String> whyNotNodes(int nodes) {
         return Optional.empty();
+    }
+
+    /// Whoever joins the cluster can replicate any statement, and a node that joins accepts any files.
+    @Override
+    public Set<String> unprotectedPorts() {
+        return Set.of(PEER, INCREMENT, STATE);
+    }
+
+    /// A joining node receives its files with the daemon of rsync. Started by root, that becomes nobody, who cannot reach the private
+    /// directory of a run.
+    @Override
+    String serverScript() {
+        return "[ \"$(id -u)\" != 0 ] || set -- unshare --user --map-user=65534 --map-group=65534 \"$@\"; "
+                + super.serverScript();
     }
 
     /// One node after the other: each gets the state of those before it.

@@ -34,6 +34,8 @@ public sealed class MariaDb extends SqlSystem implements SelfContained permits G
             } &&
             """;
 
+    private static final String RUN_SERVER = "PATH=$0/bin:$0/sbin:$PATH exec \"$@\"";
+
     /// The password of the servers that this adapter has launched. Those of a description that borrows its client have none.
     private volatile String password = "";
 
@@ -67,15 +69,18 @@ public sealed class MariaDb extends SqlSystem implements SelfContained permits G
         return launch(node, makesData, level().equals("snapshot-isolation"), List.of());
     }
 
-    /// Of all that an installation would make, it has only the user root, and in a simulation no users at all. In a cluster, what comes from another node
-    /// is written by a daemon that is nobody.
+    /// Of all that an installation would make, it has only the user root, and in a simulation no users at all.
     ///
     /// @param makesData whether another server first makes the data, and ends: MariaDB does not start again if it is killed soon after
     /// it made them
     final Launch launch(Placement node, boolean makesData, boolean snapshots, List<String> more) {
         Path root = download().place().resolve("usr");
-        String start = "chmod -R a+rwX data && PATH=$0/bin:$0/sbin:$PATH exec \"$@\"";
         password = RunPassword.get();
+        // In a simulation, the daemon that receives the state of a cluster is nobody.
+        String start =
+                password.isEmpty()
+                        ? "chmod -R a+rwX data && " + RUN_SERVER
+                        : "{ " + serverScript() + "; }";
         String bootstrap =
                 password.isEmpty() ? "\"$@\" --bootstrap < /dev/null && " : BOOTSTRAP_WITH_PASSWORD;
         List<String> command =
@@ -105,6 +110,11 @@ public sealed class MariaDb extends SqlSystem implements SelfContained permits G
                         .file("data/mysql/db.opt", "")
                         .file("data/ordeal/db.opt", "default-character-set=utf8mb4\n");
         return password.isEmpty() ? launch : launch.env("ROOT_PASSWORD", password);
+    }
+
+    /// The commands that run the server outside of a simulation. Their arguments are its command line.
+    String serverScript() {
+        return RUN_SERVER;
     }
 
     @Override

@@ -69,7 +69,7 @@ public final class Redis extends DescribedSystem
         String program = node.container() ? "redis-server" : installed.toString();
         String sentinel = node.directory().resolve("sentinel.conf").toString();
         Launch launch =
-                Launch.of(serverCommand(program, node))
+                Launch.of(program, node.directory().resolve("redis.conf").toString())
                         .companion("sentinel", List.of(program, sentinel, "--sentinel"))
                         .env("LD_LIBRARY_PATH", download().libraries());
         if (!node.firstStart()) {
@@ -100,19 +100,6 @@ public final class Redis extends DescribedSystem
         }
         return launch.file("redis.conf", common(node, CLIENT) + server + replica)
                 .file("sentinel.conf", common(node, PEER) + watch + knownReplicas(node));
-    }
-
-    /// Server and sentinel keep the password in files that they rewrite for all to read, so the node's directory is closed first.
-    private List<String> serverCommand(String program, Placement node) {
-        String settings = node.directory().resolve("redis.conf").toString();
-        return password.isEmpty()
-                ? List.of(program, settings)
-                : List.of(
-                        "sh",
-                        "-c",
-                        "chmod 700 \"${1%/*}\" && exec \"$0\" \"$1\"",
-                        program,
-                        settings);
     }
 
     private RedisClient connect(Address server, Duration timeout, int replicas) throws IOException {
