@@ -449,7 +449,9 @@ final class TypedTestsIT {
                             assertThat(file).content().contains("\"expects\"", "#forgetful"));
         }
         assertKeptFileTellsAnotherTest(
-                Folders.list(folder.resolve("src/test/resources/ordeal/Users.forgetful"))
+                Folders.list(
+                                folder.resolve(
+                                        "src/test/resources/ordeal/dev.ordeal.junit.TypedTestsIT.Users.forgetful"))
                         .getFirst());
 
         System.setProperty("sums.fixed", "true");

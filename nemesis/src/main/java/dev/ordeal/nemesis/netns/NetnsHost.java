@@ -134,7 +134,7 @@ final class NetnsHost extends LocalHost {
     public void start(NodeId node) {
         start(node, Map.of());
         Map<Address, Address> targets = new HashMap<>();
-        SortedMap<String, Address> there = Objects.requireNonNull(addresses.get(node));
+        Map<String, Address> there = Objects.requireNonNull(addresses.get(node));
         Objects.requireNonNull(published.get(node))
                 .forEach(
                         (port, door) -> targets.put(door, Objects.requireNonNull(there.get(port))));

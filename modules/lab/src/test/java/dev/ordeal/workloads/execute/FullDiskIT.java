@@ -49,12 +49,12 @@ final class FullDiskIT {
                 """
                 "$@" run register --cluster process --nodes 1 --rate 20 --time 2m --seed 1 & run=$!
                 until grep -qs '"phase":"load"' results/runs/*/history.jsonl; do kill -0 $run || exit; sleep 0.1; done
-                %s
+                FILL
                 wait $run; code=$?
                 test -s results/latest/report.html && exit $code
                 """;
 
-        assertThat(runOnSmallDisk(script.formatted(fill)))
+        assertThat(runOnSmallDisk(script.replace("FILL", fill)))
                 .containsPattern("UNDECIDED: the disk of \\S+ is full.*\nexit code 2$")
                 .doesNotContain("Exception", "logback");
     }
@@ -81,7 +81,7 @@ final class FullDiskIT {
                 "$@" nightly suite.yaml --date 2027-03-31 > out 2>&1 & night=$!
                 await() { until grep -qs "$@"; do kill -0 $night || { cat out; exit; }; sleep 0.05; done; }
                 await -r verdict results/runs
-                %s
+                FILL
                 await '^unrecorded: ' out
                 rm results/filler*
                 wait $night; code=$?
@@ -89,7 +89,7 @@ final class FullDiskIT {
                 exit $code
                 """;
 
-        assertThat(runOnSmallDisk(script.formatted(USE_ALL_INODES)))
+        assertThat(runOnSmallDisk(script.replace("FILL", USE_ALL_INODES)))
                 .containsSubsequence(
                         "incident at ",
                         "trying again in 5 s",

@@ -150,7 +150,7 @@ public final class ChildJvm {
     /// @throws IllegalStateException if there is none; the message says what to do
     public static Path java() {
         String problem =
-                "no JDK 25 or 24 found, and the simulation supports no other version: install a JDK 25 beside yours (for example from https://adoptium.net), or set ORDEAL_JAVA_HOME to its directory";
+                "no JDK 25 or 24 found, and the simulation supports no other version: install a JDK 25 beside yours (for example from https://adoptium.net), or set ORDEAL_JAVA_HOME to its directory. The archive of a release has a runtime of its own";
         return find(System.getenv())
                 .map(home -> home.resolve("bin").resolve(program()))
                 .orElseThrow(() -> new IllegalStateException(problem));

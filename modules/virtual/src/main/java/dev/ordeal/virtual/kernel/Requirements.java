@@ -29,7 +29,7 @@ public final class Requirements {
         }
         if (Runtime.version().feature() < OLDEST_JAVA) {
             return Optional.of(
-                    "the tool needs a JDK 25 or 24 for the simulation, and runs on "
+                    "the tool needs a JDK 25 or 24 for the simulation, as the archive of a release has one, and runs on "
                             + Runtime.version().feature()
                             + ": install a JDK 25, or set ORDEAL_JAVA_HOME to its directory");
         }
