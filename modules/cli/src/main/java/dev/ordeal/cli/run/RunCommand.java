@@ -263,7 +263,7 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "KIND",
             completionCandidates = Clusters.class,
             description = {
-                "Where the nodes run. Default: the cluster that the ordeal.yaml names, virtual for one with services or outside, attach for one with attach or compose, otherwise ${DEFAULT-VALUE}.",
+                "Where the nodes run. Default: the cluster that the ordeal.yaml names, virtual for one with services or outside, attach for one with attach or compose, otherwise ${DEFAULT-VALUE}, or netns for some built-in systems.",
                 "process: as local processes.",
                 "netns: as local processes, each in its own network namespace (Linux).",
                 "docker: in containers.",
