@@ -196,11 +196,11 @@ final class MutantApisIT {
 
         assertThat(run("chaos", mutant)).isEqualTo(UserTests.PASSED);
         try (Stream<Path> files = Files.walk(project.resolve("results"))) {
-            Path verdict =
-                    files.filter(file -> file.endsWith("verdict.json")).findFirst().orElseThrow();
-            assertThat(Files.readString(verdict))
-                    .contains("CHOOSES_OPERATIONS")
-                    .doesNotContainPattern("\"opportunities\" *: *[1-9]");
+            Path report =
+                    files.filter(file -> file.endsWith("report.html")).findFirst().orElseThrow();
+            assertThat(Files.readString(report))
+                    .contains("so no probe can be sent")
+                    .doesNotContainPattern("\\d opportunit");
         }
     }
 }

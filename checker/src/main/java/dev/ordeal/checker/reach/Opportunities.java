@@ -239,13 +239,22 @@ final class Opportunities {
         }
     }
 
-    /// If the leader is unknown, a single isolated node may have been the leader.
+    /// Returns the opportunities of a mistake, or 0 if they may have left out a form of it.
     private long count(Mistake mistake) {
+        // If the leader is unknown, a single isolated node may have been the leader.
         boolean mayLackFollower =
                 mistake.premises().contains(Premise.MAJORITY_WRITES)
                         && !holds(Premise.KNOWS_LEADER, mistake)
                         && isolatedNodes.getOrDefault(mistake, Set.of()).size() < 2;
-        return mayLackFollower || lacksRequestedCut(mistake) || !holds(Premise.IS_JUDGED, mistake)
+        // On the keys of the load, one case of a probe may have spoilt the key of another.
+        boolean mayLackKind =
+                probing.needsFinishedProbes()
+                        && mistake.premises().contains(Premise.HAS_FRESH_KEYS)
+                        && !holds(Premise.HAS_FRESH_KEYS, mistake);
+        return mayLackFollower
+                        || mayLackKind
+                        || lacksRequestedCut(mistake)
+                        || !holds(Premise.IS_JUDGED, mistake)
                 ? 0
                 : counts.getOrDefault(mistake, 0L);
     }

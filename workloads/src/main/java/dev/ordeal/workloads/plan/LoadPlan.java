@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -22,6 +23,11 @@ public final class LoadPlan {
     /// A cut extension lasts at least this long. A run has values for about twenty of them, and may need four minutes.
     private static final int MIN_EXTENSION_SECONDS = 12;
 
+    /// So many extensions last only as long as the planned load, and the later ones at least for the other time.
+    private static final int SHORT_EXTENSIONS = 10;
+
+    private static final Duration LONG_EXTENSION = Duration.ofMinutes(2);
+
     private LoadPlan() {}
 
     /// Draws the operations of a warm-up. Their values differ from those of the load and of its extensions.
@@ -35,15 +41,21 @@ public final class LoadPlan {
     /// @param part 1 for the first extension, 2 for the second
     public static List<Arrival> moreArrivals(RunSpec spec, int part) {
         return drawPlain(
-                spec.withTime(extensionTime(spec)), part * VALUES, spec.seed() * 31 - part);
+                spec.withTime(extensionTime(spec, part)), part * VALUES, spec.seed() * 31 - part);
     }
 
     /// How long one extension of the load lasts: the planned time, unless that has so many operations that drawing them would hold up
-    /// the run.
-    public static Duration extensionTime(RunSpec spec) {
+    /// the run. A short load whose strikes are held for long would use up its values, so its later extensions are longer.
+    ///
+    /// @param part 1 for the first extension, 2 for the second
+    public static Duration extensionTime(RunSpec spec, int part) {
         long seconds =
                 Math.max(MIN_EXTENSION_SECONDS, (long) (MAX_EXTENSION_OPERATIONS / spec.rate()));
-        return seconds < spec.time().toSeconds() ? Duration.ofSeconds(seconds) : spec.time();
+        Duration wanted =
+                part > SHORT_EXTENSIONS
+                        ? Collections.max(List.of(spec.time(), LONG_EXTENSION))
+                        : spec.time();
+        return seconds < wanted.toSeconds() ? Duration.ofSeconds(seconds) : wanted;
     }
 
     /// Draws the load that follows the specified time in a longer plan. Its times count from its own beginning.

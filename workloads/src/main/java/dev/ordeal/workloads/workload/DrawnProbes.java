@@ -6,6 +6,7 @@ import dev.ordeal.workloads.workload.ProbeRound.ChangeCase;
 import dev.ordeal.workloads.workload.ProbeRound.StaleCase;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,6 +82,14 @@ final class DrawnProbes implements Mistakes.Named {
                 .toList();
     }
 
+    /// Draws the requests for an isolated node. The kind of the others' change comes last, because a leader may answer the later
+    /// requests as if it were committed, and so no longer from its old state.
+    private List<Operation> drawRequests(Operation change, String key, Supplier<String> fresh) {
+        return drawEachKind(key, fresh).stream()
+                .sorted(Comparator.comparing(request -> request.f().equals(change.f())))
+                .toList();
+    }
+
     private boolean isDrawn(String f) {
         return reads.contains(f) || changes.contains(f);
     }
@@ -118,7 +127,7 @@ final class DrawnProbes implements Mistakes.Named {
         return new StaleCase(
                 List.of(),
                 () -> draw(changes.get(attempts.getAndIncrement() % changes.size()), key, fresh),
-                change -> drawEachKind(key, fresh));
+                change -> drawRequests(change, key, fresh));
     }
 
     /// The other nodes must answer each kind of change, because any of them may be the only one that needs a leader.
@@ -140,7 +149,7 @@ final class DrawnProbes implements Mistakes.Named {
                     new StaleCase(
                             drawCycleFrom(f, key, fresh),
                             () -> draw(f, key, fresh),
-                            change -> isAsked ? drawEachKind(key, fresh) : List.of()));
+                            change -> isAsked ? drawRequests(change, key, fresh) : List.of()));
         }
         String unchanged = keys.takeUnchanged();
         if (askedKeys.add(workload.keys(draw(changes.getFirst(), unchanged, fresh)))) {

@@ -30,6 +30,8 @@ heard = time.monotonic()
 led = heard
 replied: dict[str, float] = {}
 votes: set[str] = set()
+# The term in which this process stands for election. After a restart it must not lead its old term again.
+standing = 0
 replicated: dict[str, list[int]] = {}
 
 
@@ -73,7 +75,7 @@ def talk_to(peer: str) -> None:
     while True:
         with changed:
             changed.wait_for(lambda: leader == NAME and sent != state["version"], 0.1)
-            if leader != NAME and (leader or state["vote"] != NAME):
+            if leader != NAME and (leader or standing == 0 or standing != state["term"]):
                 continue
             sent = state["version"]
             message = {"from": NAME, "term": state["term"], "version": sent}
@@ -100,7 +102,7 @@ def talk_to(peer: str) -> None:
 
 
 def stand_for_election() -> None:
-    global leader, heard
+    global leader, heard, standing
     while True:
         patience = random.uniform(0.7, 1.4)
         time.sleep(0.2)
@@ -108,7 +110,8 @@ def stand_for_election() -> None:
             if leader != NAME and time.monotonic() - heard > patience:
                 leader, heard = None, time.monotonic()
                 votes.clear()
-                save(term=state["term"] + 1, vote=NAME)
+                standing = state["term"] + 1
+                save(term=standing, vote=NAME)
 
 
 def is_committed(version: list[int]) -> bool:

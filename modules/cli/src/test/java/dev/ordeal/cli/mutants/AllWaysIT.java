@@ -28,7 +28,7 @@ final class AllWaysIT {
     @ParameterizedTest
     @EnumSource(names = {"SEARCH", "OWN_FAULT", "OWN_OPERATIONS"})
     void eachMutantProgramIsViolated(Way way) throws IOException {
-        new WaySample(way, directory).assertMutantsAreViolated(way == Way.OWN_OPERATIONS ? 3 : 5);
+        new WaySample(way, directory).assertMutantsAreViolated(way == Way.OWN_FAULT ? 5 : 3);
     }
 
     @Tag("docker")
@@ -41,21 +41,18 @@ final class AllWaysIT {
     }
 
     @Test
-    void theCorrectStoreIsNeverViolatedAndHardlyEverUndecided() throws IOException {
+    void inSimTheCorrectStoreIsNeverViolatedAndHardlyEverUndecided() throws IOException {
         List<String> undecided = new ArrayList<>();
-        for (Way way : Way.values()) {
-            int runs =
-                    switch (way) {
-                        case RUN -> 104;
-                        case SEEDS -> 26;
-                        case NIGHT -> 39;
-                        case SEARCH, OWN_FAULT, OWN_OPERATIONS -> 2;
-                        // These only differ from a run after a violation, or have their own test.
-                        case RETEST, REPLAY, DOCKER -> 0;
-                    };
-            undecided.addAll(new WaySample(way, directory).testCorrectStore(runs));
-        }
+        undecided.addAll(new WaySample(Way.RUN, directory).testCorrectStore(104));
+        undecided.addAll(new WaySample(Way.SEEDS, directory).testCorrectStore(26));
+        undecided.addAll(new WaySample(Way.NIGHT, directory).testCorrectStore(39));
 
         assertThat(undecided).hasSizeLessThanOrEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SEARCH", "OWN_FAULT", "OWN_OPERATIONS"})
+    void theCorrectProgramIsValid(Way way) throws IOException {
+        assertThat(new WaySample(way, directory).testCorrectStore(1)).isEmpty();
     }
 }

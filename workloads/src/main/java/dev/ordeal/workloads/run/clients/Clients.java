@@ -205,6 +205,13 @@ public final class Clients implements AutoCloseable {
         return Optional.ofNullable(lastWriter);
     }
 
+    /// Moves a client that a node has turned away to the leader, unless the clients of this run must stay with their nodes.
+    public void moveToLeader(ClientSlot client) {
+        if (seekers != null) {
+            seekers.moveToLeader(client);
+        }
+    }
+
     public boolean isClosed() {
         return closed;
     }

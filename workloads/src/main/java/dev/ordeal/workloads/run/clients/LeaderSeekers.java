@@ -40,6 +40,13 @@ final class LeaderSeekers {
         }
     }
 
+    /// Moves any client that is between two operations to the leader, if that is known.
+    void moveToLeader(ClientSlot client) {
+        if (leader != null && !leader.equals(client.node())) {
+            client.moveTo(leader);
+        }
+    }
+
     /// A node that accepts changes gets its own clients back, so they spread again where every node does.
     private void noteLeader(NodeId node) {
         leader = node;

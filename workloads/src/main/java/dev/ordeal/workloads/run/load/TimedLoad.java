@@ -72,7 +72,7 @@ final class TimedLoad implements Load {
     private void extend(int number) {
         traffic.sendExtension(number);
         Polling polling = new Polling(cluster.scheduler());
-        long lengthNanos = LoadPlan.extensionTime(spec).toNanos();
+        long lengthNanos = LoadPlan.extensionTime(spec, number).toNanos();
         var unused =
                 polling.until(polling.patience(lengthNanos), () -> !decideToContinue())
                         .thenAccept(caughtUp -> {

@@ -112,6 +112,8 @@ public final class CheckReads {
             sendNext(queue);
         } else {
             nextClient++;
+            // The node at which its client once wrote may no longer lead.
+            owner(read).ifPresent(clients::moveToLeader);
             queue.add(read);
             if (askedNanos > 0) {
                 retryAfterNanos = Math.max(retryAfterNanos, scheduler.nanos() + askedNanos);
