@@ -54,7 +54,7 @@ final class CallTable {
 
     /// When the client had an answer or gave up.
     long completedNanos(int operation) {
-        return history.lastNanos(operation);
+        return history.completedNanos(operation);
     }
 
     long fromNanos(int operation) {

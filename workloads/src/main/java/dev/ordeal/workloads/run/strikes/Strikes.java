@@ -470,10 +470,25 @@ public final class Strikes {
         CompletableFuture<Void> ready = probe.runBeforeStrike();
         boolean waits = !ready.isDone();
         return ready.thenCompose(due ->
+                        waits
+                                ? findLeaderAgain(course, leader)
+                                : completedFuture(Optional.ofNullable(leader)))
+                .thenCompose(current ->
                         waits && load.isOver()
                                 ? skip(strike, LOAD_OVER)
-                                : injectSteps(strike, course, waits ? null : leader, probe))
+                                : injectSteps(strike, course, current.orElse(null), probe))
                 .thenCompose(took -> probe.runAfterLift().thenApply(done -> took));
+    }
+
+    /// Finds the leader after a strike has waited for its probe, if it had found one before. A crash of all nodes does not ask, because
+    /// it must follow its probe at once.
+    private CompletableFuture<Optional<NodeId>> findLeaderAgain(
+            Course course, @Nullable NodeId earlier) {
+        return earlier == null || course.nodes().containsAll(cluster.nodes())
+                ? completedFuture(Optional.empty())
+                : cluster.leaders()
+                        .thenApply(
+                                leaders -> NodeStatus.newestLeader(leaders).map(NodeStatus::node));
     }
 
     private CompletableFuture<Long> injectSteps(
