@@ -51,6 +51,7 @@ final class PicturesIT {
         takeReportPicture("timeline", "#timeline", "#faults");
         tab.click("#evidence a[href='#operation-431']");
         tab.await("page.choice.operation?.index === 431");
+        tab.evaluate("scrollTo(0, 0)");
         takeReportPicture("timeline-operations", "#trace", "#trace");
     }
 
