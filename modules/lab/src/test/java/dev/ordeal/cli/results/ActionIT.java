@@ -157,7 +157,6 @@ final class ActionIT {
                 .doesNotContain(SECRETS);
 
         assertThat(Night.all(results)).hasSize(2);
-        assertThat(Signatures.read(results).all().getFirst().signature().kind()).contains("***");
         assertThat(Night.all(results).getLast().signatures())
                 .singleElement()
                 .extracting(Night.Seen::id, Night.Seen::state)

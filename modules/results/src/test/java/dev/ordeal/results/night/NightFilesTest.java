@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.ordeal.results.night.Sightings.Sight;
 import dev.ordeal.results.record.RecordException;
+import dev.ordeal.results.record.StoredJson;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -134,5 +136,16 @@ final class NightFilesTest {
                 List.of(),
                 List.of(),
                 List.of());
+    }
+
+    @Test
+    void aSignatureKeepsItsIdWhenASecretInItIsMasked() throws IOException {
+        Signature original = new Signature("store", "nodes", "locked for sesame", "", List.of());
+        String masked = StoredJson.JSON.writeValueAsString(original).replace("sesame", "***");
+
+        Signature read = StoredJson.JSON.readValue(masked, Signature.class);
+
+        assertThat(read.id()).isEqualTo(original.id());
+        assertThat(StoredJson.JSON.writeValueAsString(read)).isEqualTo(masked);
     }
 }
