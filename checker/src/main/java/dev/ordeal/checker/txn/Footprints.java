@@ -1,5 +1,6 @@
 package dev.ordeal.checker.txn;
 
+import dev.ordeal.checker.graph.Groups;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -5,6 +5,7 @@ import static dev.ordeal.checker.txn.Transactions.READ;
 import static dev.ordeal.checker.txn.Transactions.READ_LIST;
 
 import dev.ordeal.checker.bounds.Budget;
+import dev.ordeal.checker.graph.Ints;
 import dev.ordeal.checker.txn.Anomaly.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -4,6 +4,8 @@ import static dev.ordeal.checker.txn.Transactions.READ;
 import static dev.ordeal.checker.txn.Transactions.READ_LIST;
 
 import dev.ordeal.checker.bounds.Budget;
+import dev.ordeal.checker.graph.Groups;
+import dev.ordeal.checker.graph.Ints;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.lag.Commits;
 import java.util.ArrayDeque;

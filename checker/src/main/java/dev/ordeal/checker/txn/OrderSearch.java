@@ -1,6 +1,7 @@
 package dev.ordeal.checker.txn;
 
 import dev.ordeal.checker.bounds.Budget;
+import dev.ordeal.checker.graph.Ints;
 import dev.ordeal.checker.txn.Promise.Behind;
 import dev.ordeal.checker.txn.Promise.Looks;
 import dev.ordeal.checker.txn.Promise.Missing;
@@ -341,10 +342,14 @@ final class OrderSearch {
 
     /// Adds that member `b` wrote a key after `a`.
     private boolean follow(int a, int b, int key, int reader) {
+        int start = promise.exclusive() ? firstLook[b] : b;
+        if (comesBefore(a, start)) {
+            return true;
+        }
         int earlier = footprints.written(members[a], key);
         int later = footprints.written(members[b], key);
         int kind = promise.exclusive() ? EXCLUSIVE : DependencyGraph.WW;
-        return add(a, promise.exclusive() ? firstLook[b] : b, kind, earlier, later, reader);
+        return add(a, start, kind, earlier, later, reader);
     }
 
     /// Follows the rules until nothing changes.
@@ -410,6 +415,9 @@ final class OrderSearch {
 
     /// Adds that a look missed a write.
     private boolean miss(Read read, int other) {
+        if (comesBefore(read.look, other)) {
+            return true;
+        }
         int next = footprints.written(members[other], read.key);
         return add(read.look, other, DependencyGraph.RW, read.version, next, -1);
     }
@@ -524,28 +532,5 @@ final class OrderSearch {
     /// The transaction whose moment a node is.
     int transaction(int node) {
         return members[memberOf[node]];
-    }
-
-    /// Adds the order of writes that was found, as pairs of transactions. Older pairs of these transactions are dropped.
-    void addOrders(Ints earlier, Ints later) {
-        Ints kept = new Ints();
-        for (int i = 0; i < earlier.size(); i++) {
-            if (!place.containsKey(earlier.get(i)) || !place.containsKey(later.get(i))) {
-                kept.add(earlier.get(i));
-                kept.add(later.get(i));
-            }
-        }
-        earlier.clear();
-        later.clear();
-        for (int i = 0; i < kept.size(); i += 2) {
-            earlier.add(kept.get(i));
-            later.add(kept.get(i + 1));
-        }
-        for (int e = 0; e < edges; e++) {
-            if (kind.get(e) == DependencyGraph.WW || kind.get(e) == EXCLUSIVE) {
-                earlier.add(transaction(from.get(e)));
-                later.add(transaction(to.get(e)));
-            }
-        }
     }
 }

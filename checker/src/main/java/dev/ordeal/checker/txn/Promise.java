@@ -96,11 +96,6 @@ record Promise(
         };
     }
 
-    /// The same in the order of real time.
-    Promise inRealTime() {
-        return new Promise(looks, behind, missing, exclusive, adjacent, Time.REAL);
-    }
-
     private static Promise snapshots(Time time) {
         return new Promise(ONE, ORDER, ORDERED, true, false, time);
     }

@@ -4,6 +4,8 @@ import static dev.ordeal.checker.txn.DependencyGraph.RW;
 import static dev.ordeal.checker.txn.DependencyGraph.WR;
 import static dev.ordeal.checker.txn.DependencyGraph.WW;
 
+import dev.ordeal.checker.graph.Groups;
+import dev.ordeal.checker.graph.Ints;
 import dev.ordeal.checker.txn.Anomaly.Kind;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,8 @@
 package dev.ordeal.checker.txn;
 
 import dev.ordeal.checker.bounds.Budget;
+import dev.ordeal.checker.graph.Groups;
+import dev.ordeal.checker.graph.Ints;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,6 +2,7 @@ package dev.ordeal.checker.txn;
 
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
+import dev.ordeal.checker.graph.Ints;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Values;

@@ -3,7 +3,6 @@ package dev.ordeal.checker.txn;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.txn.Anomaly.Kind;
-import dev.ordeal.checker.txn.TransactionChecker.Keys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,8 +13,8 @@ import java.util.stream.IntStream;
 /// Decides whether any order of the writes explains what the transactions read, where the dependency graph leaves that open: reads of
 /// registers do not show in which order two transactions wrote.
 ///
-/// A [Schedule] finds an order for most histories that have one. Where it is stuck, an [OrderSearch] orders the transactions around that
-/// place, and the schedule tries again. If these have no order, the whole history has none.
+/// [Moments] finds an order for a whole history, or a few transactions that conflict. A violation is reported only if an [OrderSearch]
+/// confirms that these have no order. At a weak level they may have one; the search then covers more and more of the history.
 final class WriteOrder {
     private static final int FIRST_MEMBERS = 200;
 
@@ -48,74 +47,36 @@ final class WriteOrder {
         if (promise.isEmpty() || forbidden || !(found || (!lists && order.isPartial()))) {
             return;
         }
-        boolean followsTime = !lists && isExplainedByTime(order, promise.get());
-        if (!followsTime) {
-            WriteOrder writes = new WriteOrder(order, promise.get());
-            int[] members = writes.withoutOrder(Integer.MAX_VALUE);
-            if (members.length > 0) {
-                writes.report(members, level);
-            }
+        WriteOrder writes = new WriteOrder(order, promise.get());
+        int[] members = writes.findUnorderable();
+        if (members.length > 0) {
+            writes.report(members, level);
         }
     }
 
-    /// Whether an order exists that also follows real time. Most databases keep it, whatever they promise, and it is found sooner.
-    private static boolean isExplainedByTime(VersionOrder order, Promise promise) {
-        Budget budget = order.budget.part();
-        try {
-            VersionOrder inTime =
-                    new ReadWriteRegister(order.t, new Anomalies(), Keys.LINEARIZABLE, budget);
-            WriteOrder writes = new WriteOrder(inTime, promise.inRealTime());
-            return writes.withoutOrder(4 * FIRST_MEMBERS).length == 0;
-        } finally {
-            budget.release();
+    /// Returns some transactions that no order explains; none if an order exists.
+    private int[] findUnorderable() {
+        int[] conflict = findConflict();
+        if (conflict.length == 0 || isImpossible(conflict, promise, STEPS)) {
+            return conflict;
         }
-    }
-
-    /// Some transactions that no order explains; none if an order exists.
-    ///
-    /// @param most how many to search at once: where that does not help, they count as without an order
-    private int[] withoutOrder(int most) {
-        if (promise.time() == Promise.Time.REAL && committed.length > FIRST_MEMBERS) {
-            Optional<int[]> decided = new LocalRepairs(footprints, promise).withoutOrder();
-            if (decided.isPresent()) {
-                return decided.get();
-            }
-        }
-        Ints earlier = new Ints();
-        Ints later = new Ints();
-        int before = -1;
-        int size = FIRST_MEMBERS;
-        while (true) {
-            int stuck = new Schedule(footprints, promise, earlier, later, order.budget).stuck();
-            if (stuck < 0) {
-                return new int[0];
-            }
-            size = stuck == before ? 4 * size : FIRST_MEMBERS;
-            before = stuck;
-            int[] members = around(stuck, size);
-            if (size > most) {
+        int center = conflict[conflict.length / 2];
+        for (int size = FIRST_MEMBERS; size < committed.length; size *= 4) {
+            int[] members = around(center, size);
+            if (isImpossible(members, promise, STEPS)) {
                 return members;
             }
-            boolean whole = members.length == committed.length;
-            Budget budget = order.budget.part(whole ? Long.MAX_VALUE : STEPS);
-            try {
-                OrderSearch search = new OrderSearch(footprints, promise, members, budget);
-                if (!search.isConsistent() || !search.isPossible()) {
-                    return members;
-                }
-                if (whole) {
-                    return new int[0];
-                }
-                search.addOrders(earlier, later);
-            } catch (Exhausted e) {
-                // If that was the bound of the whole check, this ends it.
-                order.budget.step();
-                if (whole) {
-                    throw e;
-                }
-            } finally {
-                budget.release();
-            }
+        }
+        OrderSearch search = new OrderSearch(footprints, promise, committed, order.budget);
+        return search.isConsistent() && search.isPossible() ? new int[0] : committed;
+    }
+
+    private int[] findConflict() {
+        Budget budget = order.budget.part();
+        try {
+            return Moments.findConflict(footprints, promise, committed, budget);
+        } finally {
+            budget.release();
         }
     }
 
@@ -136,7 +97,11 @@ final class WriteOrder {
     }
 
     private boolean isImpossible(int[] members, Promise promise) {
-        Budget budget = order.budget.part(STEPS / 100);
+        return isImpossible(members, promise, STEPS / 100);
+    }
+
+    private boolean isImpossible(int[] members, Promise promise, long steps) {
+        Budget budget = order.budget.part(steps);
         try {
             OrderSearch search = new OrderSearch(footprints, promise, members, budget);
             return !search.isConsistent() || !search.isPossible();

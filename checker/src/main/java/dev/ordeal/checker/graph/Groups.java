@@ -1,14 +1,14 @@
-package dev.ordeal.checker.txn;
+package dev.ordeal.checker.graph;
 
 import java.util.Arrays;
 
 /// Values in groups with numbers: those of group `g` are `items[start[g]] … items[start[g + 1] - 1]`.
-final class Groups {
-    final int[] start;
-    final int[] items;
+public final class Groups {
+    public final int[] start;
+    public final int[] items;
 
     /// @param group of each value
-    Groups(Ints group, Ints values, int groups) {
+    public Groups(Ints group, Ints values, int groups) {
         start = new int[groups + 1];
         for (int i = 0; i < group.size(); i++) {
             start[group.get(i) + 1]++;
@@ -23,7 +23,7 @@ final class Groups {
         }
     }
 
-    int[] of(int group) {
+    public int[] of(int group) {
         return Arrays.copyOfRange(items, start[group], start[group + 1]);
     }
 }

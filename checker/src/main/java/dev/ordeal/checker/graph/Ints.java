@@ -1,36 +1,36 @@
-package dev.ordeal.checker.txn;
+package dev.ordeal.checker.graph;
 
 import java.util.Arrays;
 
 /// A growing array of integers. As objects, millions of edges would take gigabytes.
-final class Ints {
+public final class Ints {
     private int[] values = new int[16];
     private int size;
 
-    void add(int value) {
+    public void add(int value) {
         if (size == values.length) {
             values = Arrays.copyOf(values, size + (size >> 1));
         }
         values[size++] = value;
     }
 
-    int get(int i) {
+    public int get(int i) {
         return values[i];
     }
 
-    void set(int i, int value) {
+    public void set(int i, int value) {
         values[i] = value;
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
-    void clear() {
+    public void clear() {
         size = 0;
     }
 
-    int[] toArray() {
+    public int[] toArray() {
         return Arrays.copyOf(values, size);
     }
 }
