@@ -5,12 +5,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -43,6 +46,20 @@ public final class PlainValues {
         }
     }
 
+    /// The accessors of each record class, in the order of its components. Looking them up takes much longer than calling them.
+    private static final ClassValue<List<Method>> ACCESSORS =
+            new ClassValue<>() {
+                @Override
+                protected List<Method> computeValue(Class<?> type) {
+                    List<Method> accessors =
+                            Arrays.stream(type.getRecordComponents())
+                                    .map(RecordComponent::getAccessor)
+                                    .toList();
+                    accessors.forEach(Method::trySetAccessible);
+                    return accessors;
+                }
+            };
+
     private PlainValues() {}
 
     /// Returns the value that a history holds for an object; null for an absent one.
@@ -73,6 +90,72 @@ public final class PlainValues {
         };
     }
 
+    /// Whether two objects [convert][#convert] to equal values. A search asks this at every step, so it compares records and lists
+    /// part by part, without converting them, and stops at the first difference.
+    ///
+    /// @throws NoValueException if a part that it compares has no form in a history
+    public static boolean haveSameForm(@Nullable Object object, @Nullable Object recorded) {
+        if (object instanceof String || object instanceof Long) {
+            return object.equals(
+                    object.getClass().isInstance(recorded) ? recorded : convert(recorded));
+        }
+        if (object instanceof List<?> list && recorded instanceof List<?> other) {
+            return haveSameElements(list, other);
+        }
+        if (object instanceof Collection<?> many
+                && recorded instanceof Collection<?> other
+                && many.size() != other.size()) {
+            return false;
+        }
+        if (object instanceof Record record
+                && !(object instanceof Nothing
+                        || object instanceof Map
+                        || object instanceof Collection
+                        || object instanceof CharSequence)
+                && recorded instanceof Map<?, ?> fields
+                && hasOnlyTextKeys(fields)) {
+            return haveSameFields(record, fields);
+        }
+        return Objects.equals(convert(object), convert(recorded));
+    }
+
+    private static boolean haveSameElements(List<?> list, List<?> other) {
+        if (list.size() != other.size()) {
+            return false;
+        }
+        Iterator<?> others = other.iterator();
+        for (Object element : list) {
+            if (!haveSameForm(element, others.next())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean hasOnlyTextKeys(Map<?, ?> map) {
+        for (Object key : map.keySet()) {
+            if (!(key instanceof String)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean haveSameFields(Record record, Map<?, ?> fields) {
+        List<Method> accessors = ACCESSORS.get(record.getClass());
+        if (accessors.size() != fields.size()) {
+            return false;
+        }
+        for (Method accessor : accessors) {
+            String name = accessor.getName();
+            if (!haveSameForm(readComponent(record, accessor), fields.get(name))
+                    || !fields.containsKey(name)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private static List<@Nullable Object> convertEach(Collection<?> elements) {
         List<@Nullable Object> values = new ArrayList<>(elements.size());
         elements.forEach(element -> values.add(convert(element)));
@@ -95,18 +178,20 @@ public final class PlainValues {
     /// Returns the components of a record by name, in their order. The record need not be public.
     public static Map<String, @Nullable Object> readComponents(Record record) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        for (RecordComponent component : record.getClass().getRecordComponents()) {
-            Method accessor = component.getAccessor();
-            if (!accessor.trySetAccessible()) {
-                throw new NoValueException(record);
-            }
-            try {
-                fields.put(component.getName(), accessor.invoke(record));
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("cannot read " + accessor, e);
-            }
+        for (Method accessor : ACCESSORS.get(record.getClass())) {
+            fields.put(accessor.getName(), readComponent(record, accessor));
         }
         return fields;
+    }
+
+    private static @Nullable Object readComponent(Record record, Method accessor) {
+        try {
+            return accessor.invoke(record);
+        } catch (IllegalAccessException e) {
+            throw new NoValueException(record);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot read " + accessor, e);
+        }
     }
 
     /// Reads a value of a history as an object of this type; null if it is absent.

@@ -6,7 +6,6 @@ import dev.ordeal.checker.history.PlainValues;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.Values;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +63,7 @@ public record Call(String f, Object key, Object argument, Result result, Outcome
             return true;
         }
         try {
-            return Objects.equals(PlainValues.convert(value), PlainValues.convert(answer()));
+            return PlainValues.haveSameForm(value, answer());
         } catch (PlainValues.NoValueException e) {
             return false;
         }
