@@ -14,7 +14,6 @@ import dev.ordeal.checker.history.Values;
 import dev.ordeal.checker.linear.Descriptions;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -41,8 +40,6 @@ public enum SessionGuarantees {
     READ_YOUR_WRITES("read-your-writes"),
     MONOTONIC_WRITES("monotonic-writes"),
     WRITES_FOLLOW_READS("writes-follow-reads");
-
-    private static final int BYTES_A_DEMAND = 150;
 
     private final String title;
 
@@ -190,105 +187,85 @@ public enum SessionGuarantees {
     }
 
     private Optional<Evidence> broken(Key key, History history, Budget budget) {
-        // For each version, the newer ones, with the operations that show it.
-        Map<Integer, Map<Integer, List<Integer>>> newer = new HashMap<>();
-        key.processes.values().forEach(steps -> demand(steps, newer, budget));
-        if (beginsWithTheInitialValue()) {
-            // The initial version is older than all others.
-            Map<Integer, List<Integer>> all = newer.computeIfAbsent(0, v -> new LinkedHashMap<>());
-            List.copyOf(newer.keySet()).stream()
-                    .filter(version -> version != 0)
-                    .forEach(version -> all.putIfAbsent(version, List.of()));
-        }
-        for (int version : newer.keySet()) {
-            List<Integer> cycle = path(newer, version, version, budget);
-            if (!cycle.isEmpty()) {
-                return broken("each of these versions must be older than the next", cycle, history);
+        VersionDemands demands = new VersionDemands(budget);
+        for (List<Step> steps : key.processes.values()) {
+            budget.steps(steps.size());
+            if (this == WRITES_FOLLOW_READS) {
+                demandReadsBeforeWrites(steps, demands);
+            } else {
+                demand(steps, demands);
             }
+        }
+        if (beginsWithTheInitialValue()) {
+            demands.putInitialFirst();
+        }
+        List<Integer> cycle = demands.findCycle();
+        if (!cycle.isEmpty()) {
+            return broken("each of these versions must be older than the next", cycle, history);
         }
         if (beginsWithTheInitialValue()) {
             return Optional.empty();
         }
         for (List<Step> steps : key.processes.values()) {
-            Set<Long> compared = new HashSet<>();
-            List<Step> earlier = new ArrayList<>();
-            for (Step read : steps.stream().filter(step -> !step.write).toList()) {
-                budget.step();
-                for (Step other : earlier) {
-                    budget.step();
-                    if (other.version != read.version
-                            && compared.add(((long) other.version << 32) | read.version)) {
-                        List<Integer> order = path(newer, read.version, other.version, budget);
-                        if (!order.isEmpty()) {
-                            List<Integer> all = new ArrayList<>(order);
-                            all.addAll(List.of(other.operation, read.operation));
-                            return broken(
-                                    "a process read the newer before the older", all, history);
-                        }
-                    }
-                }
-                earlier.add(read);
+            List<Step> reads = steps.stream().filter(step -> !step.write).toList();
+            var inversion = demands.findInversion(reads.stream().map(Step::version).toList());
+            if (inversion.isPresent()) {
+                Step first = reads.get(inversion.get().first());
+                Step second = reads.get(inversion.get().second());
+                List<Integer> all =
+                        new ArrayList<>(demands.findPath(second.version, first.version));
+                all.addAll(List.of(first.operation, second.operation));
+                return broken("a process read the newer before the older", all, history);
             }
         }
         return Optional.empty();
     }
 
     /// Notes which versions must be older than others, because of the steps of one process.
-    private void demand(
-            List<Step> steps, Map<Integer, Map<Integer, List<Integer>>> newer, Budget budget) {
-        List<Step> lastWrite = List.of();
-        List<Step> lastRead = List.of();
-        Map<Integer, Step> read = new LinkedHashMap<>();
+    private void demand(List<Step> steps, VersionDemands demands) {
+        Step lastWrite = null;
+        Step lastRead = null;
         for (Step step : steps) {
-            budget.step();
-            Collection<Step> older =
-                    switch (this) {
-                        case READ_YOUR_WRITES -> lastWrite;
-                        case MONOTONIC_READS -> step.write ? lastWrite : lastRead;
-                        case MONOTONIC_WRITES -> step.write ? lastWrite : List.of();
-                        case WRITES_FOLLOW_READS -> step.write ? read.values() : List.of();
-                    };
-            for (Step one : older) {
-                if (one.version != step.version) {
-                    Map<Integer, List<Integer>> known =
-                            newer.computeIfAbsent(one.version, v -> new LinkedHashMap<>());
-                    List<Integer> shown = List.of(one.operation, step.operation);
-                    if (known.putIfAbsent(step.version, shown) == null) {
-                        budget.take(BYTES_A_DEMAND);
-                    }
-                }
+            if (step.write || this == READ_YOUR_WRITES) {
+                demandOlder(lastWrite, step, demands);
+            } else if (this == MONOTONIC_READS) {
+                demandOlder(lastRead, step, demands);
             }
             if (step.write) {
-                lastWrite = List.of(step);
+                lastWrite = step;
             } else {
-                lastRead = List.of(step);
-                read.putIfAbsent(step.version, step);
+                lastRead = step;
             }
         }
     }
 
-    /// The operations that show that one version is older than another, along a shortest path; empty if there is none.
-    private static List<Integer> path(
-            Map<Integer, Map<Integer, List<Integer>>> newer, int from, int to, Budget budget) {
-        // For each version, the operations that show that it is newer.
-        Map<Integer, List<Integer>> ways = new HashMap<>();
-        List<Integer> open = new ArrayList<>(List.of(from));
-        for (int next = 0; next < open.size(); next++) {
-            int version = open.get(next);
-            for (var other : newer.getOrDefault(version, Map.of()).entrySet()) {
-                budget.step();
-                if (ways.containsKey(other.getKey())) {
-                    continue;
-                }
-                List<Integer> way = new ArrayList<>(ways.getOrDefault(version, List.of()));
-                way.addAll(other.getValue());
-                if (other.getKey() == to) {
-                    return way.stream().distinct().toList();
-                }
-                ways.put(other.getKey(), way);
-                open.add(other.getKey());
+    private static void demandOlder(@Nullable Step older, Step step, VersionDemands demands) {
+        if (older != null && older.version != step.version) {
+            demands.add(older.version, step.version, List.of(older.operation, step.operation));
+        }
+    }
+
+    /// Demands that each write of a process is newer than all that it has read before. A chain of growing sets stands for these reads.
+    private static void demandReadsBeforeWrites(List<Step> steps, VersionDemands demands) {
+        Set<Integer> unwritten = new HashSet<>();
+        steps.stream().filter(Step::write).forEach(step -> unwritten.add(step.version));
+        // Reads of the process's own later writes stay out of the sets, which would make these
+        // older than themselves.
+        List<Step> futureReads = new ArrayList<>();
+        int known = demands.createSet();
+        for (Step step : steps) {
+            if (step.write) {
+                unwritten.remove(step.version);
+                futureReads.forEach(read -> demandOlder(read, step, demands));
+                demands.add(known, step.version, List.of(step.operation));
+                int next = demands.createSet();
+                demands.add(known, next, List.of());
+                known = next;
+            } else if (unwritten.contains(step.version)) {
+                futureReads.add(step);
+            } else {
+                demands.add(step.version, known, List.of(step.operation));
             }
         }
-        return List.of();
     }
 }
