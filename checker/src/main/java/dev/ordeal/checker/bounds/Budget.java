@@ -33,6 +33,7 @@ public final class Budget {
     private final long limitBytes;
     private final long limitSteps;
     private final AtomicLong allBytes;
+    private long ownLimitBytes = Long.MAX_VALUE;
     private long bytes;
     private long steps;
     private long lookAt;
@@ -68,21 +69,19 @@ public final class Budget {
         return new Budget(this, limitBytes, Math.min(steps, limitSteps), allBytes);
     }
 
-    /// The same with a quarter of the memory reserved, so that two searches of one part do not exhaust each other's memory.
-    ///
-    /// @throws Exhausted if there is not enough left
-    public Budget lend() {
-        long quarter = limitBytes / 4;
-        take(quarter);
-        return new Budget(this, quarter, limitSteps, new AtomicLong());
+    /// The same with a limit of its own on memory, so that one of several searches of a part leaves enough for the others.
+    public Budget share(long maxBytes) {
+        Budget share = part();
+        share.ownLimitBytes = maxBytes;
+        return share;
     }
 
-    /// Whether the time is over, or at most this number of steps was allowed.
-    public boolean isUsedUp(long steps) {
-        return steps >= limitSteps || isTimeUp() || Thread.currentThread().isInterrupted();
+    /// The memory that the whole check may use.
+    public long limitBytes() {
+        return limitBytes;
     }
 
-    private boolean isTimeUp() {
+    boolean isTimeUp() {
         long nanos = nanoClock.getAsLong() - startNanos;
         if (countsWork && askedNanos < 0 && nanos > WORTH_COUNTING_NANOS) {
             askedNanos = nanos;
@@ -142,10 +141,11 @@ public final class Budget {
     ///
     /// @throws Exhausted if it would be too much
     public void take(long moreBytes) {
-        if (allBytes.addAndGet(moreBytes) > limitBytes) {
+        if (allBytes.addAndGet(moreBytes) > limitBytes || bytes + moreBytes > ownLimitBytes) {
             allBytes.addAndGet(-moreBytes);
+            long allowed = Math.min(limitBytes, ownLimitBytes);
             throw new Exhausted(
-                    "it needs more than the allowed " + (limitBytes >> 20) + " MiB of memory");
+                    "it needs more than the allowed " + (allowed >> 20) + " MiB of memory");
         }
         bytes += moreBytes;
     }

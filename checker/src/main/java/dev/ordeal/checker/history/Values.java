@@ -288,6 +288,11 @@ public final class Values {
         return number >= 0 && bytes[offsets[number]] == TAG_LIST;
     }
 
+    public boolean isBoolean(int number) {
+        return number >= 0
+                && (bytes[offsets[number]] == TAG_TRUE || bytes[offsets[number]] == TAG_FALSE);
+    }
+
     public boolean isMap(int number) {
         return number >= 0 && bytes[offsets[number]] == TAG_MAP;
     }

@@ -19,6 +19,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.linear.BankProof;
 import dev.ordeal.checker.linear.CoreVerifier;
 import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.checker.linear.PossibleStates;
 import dev.ordeal.checker.linear.Verifier;
 import dev.ordeal.checker.model.Bank;
 import dev.ordeal.checker.model.Model;
@@ -128,18 +129,24 @@ public record Verification(String check, String verdict, String how, Optional<St
             return of(finding, "compared the versions again", Optional.empty());
         }
         Optional<String> objection = Optional.empty();
+        boolean hasStates = finding.details().engines().containsKey(PossibleStates.NAME);
         int operations = 0;
         for (Evidence evidence : violated.evidence()) {
             int[] core = evidence.operations().stream().mapToInt(Integer::intValue).toArray();
             operations += core.length;
             if (objection.isEmpty()
+                    && !(hasStates && PossibleStates.confirms(history, model, core, bounds.start()))
                     && !(model instanceof Bank bank
                             && BankProof.holds(history, bank, core, bounds.start()))) {
                 objection = CoreVerifier.refute(history, model, core);
             }
         }
         String cores = Plural.plain(violated.evidence().size(), "core");
-        String how = "tried all orders of %s of %s operations".formatted(cores, operations);
+        String how =
+                hasStates
+                        ? "followed the possible states again, for %s operations"
+                                .formatted(operations)
+                        : "tried all orders of %s of %s operations".formatted(cores, operations);
         return of(finding, how, objection);
     }
 

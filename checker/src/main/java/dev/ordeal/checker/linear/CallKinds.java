@@ -2,6 +2,7 @@ package dev.ordeal.checker.linear;
 
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Values;
 import dev.ordeal.checker.model.Call;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,11 @@ final class CallKinds {
     private final int[] first;
 
     private final int count;
+
+    /// For each kind, its [#family] plus one; 0 until that is asked for.
+    private final int[] families;
+
+    private final LongIntMap familyNumbers;
 
     /// The calls that were used last, each at the lowest bits of its kind.
     private final @Nullable Call[] kept;
@@ -46,6 +52,8 @@ final class CallKinds {
             }
         }
         count = numbering.size();
+        families = new int[count];
+        familyNumbers = new LongIntMap(budget);
         kept = new Call[Math.min(count, MOST_KEPT)];
         keptKinds = new int[kept.length];
     }
@@ -74,6 +82,25 @@ final class CallKinds {
     /// The kind of an operation, for its place in the part.
     int of(int i) {
         return kindOf[i];
+    }
+
+    /// Returns the family of a kind, as a small number. A family has one operation and outcome, and one result if that is absent or a
+    /// boolean. Its calls usually all change the state, or none does: refused withdrawals, say, or dequeues that found nothing.
+    int family(int kind) {
+        if (families[kind] == 0) {
+            int operation = first[kind];
+            int result = history.resultId(operation);
+            boolean isFlag = result <= Values.ABSENT || history.values().isBoolean(result);
+            int outcome =
+                    switch (history.outcome(operation)) {
+                        case OK -> 0;
+                        case FAILED -> 1;
+                        case UNKNOWN -> 2;
+                    };
+            long name = (long) history.fId(operation) << 2 | outcome;
+            families[kind] = familyNumbers.number(name << 32 | (isFlag ? result + 2 : 0));
+        }
+        return families[kind] - 1;
     }
 
     String f(int kind) {

@@ -23,6 +23,11 @@ final class Cores {
     private static final long MAX_STEPS = 20_000_000;
     private static final int MORE_STEPS = 10;
 
+    /// For a brief attempt: the number of subsets that may have an order. One that stays undecided counts as several.
+    private static final int BRIEF_PATIENCE = 100;
+
+    private static final int UNDECIDED_COST = 25;
+
     private Cores() {}
 
     /// Finds a subset of a core in which every operation is necessary. If the budget is used up, or the part is too large, it
@@ -30,6 +35,16 @@ final class Cores {
     ///
     /// @param proof places in the part that prove the violation, ascending
     static int[] smallest(Part part, Model<?> model, Budget budget, int[] proof) {
+        return shrink(part, model, budget, proof, /* isBrief= */ false);
+    }
+
+    /// As [#smallest], but it gives up after a few attempts that remove nothing.
+    static int[] shrinkBriefly(Part part, Model<?> model, Budget budget, int[] proof) {
+        return shrink(part, model, budget, proof, /* isBrief= */ true);
+    }
+
+    private static int[] shrink(
+            Part part, Model<?> model, Budget budget, int[] proof, boolean isBrief) {
         if (proof.length == 1) {
             return proof;
         }
@@ -45,7 +60,7 @@ final class Cores {
             budget.release();
             return context.cardinality() > MAX_SEARCHED
                     ? some
-                    : new Shrinking(part, model, budget, context)
+                    : new Shrinking(part, model, budget, context, isBrief)
                             .shrink(some, some.length == proof.length ? MAX_STEPS : FIRST_STEPS);
         } catch (Exhausted e) {
             return proof;
@@ -69,13 +84,17 @@ final class Cores {
         private final Budget budget;
         private final int[] context;
 
+        /// What further attempts that remove nothing may cost.
+        private int patience;
+
         /// The remaining core, and its operations that are known to be necessary. An operation that is necessary in a larger core
         /// is necessary in a smaller one too.
         private final BitSet required = new BitSet();
 
         private final BitSet needed = new BitSet();
 
-        Shrinking(Part part, Model<?> model, Budget budget, BitSet context) {
+        Shrinking(Part part, Model<?> model, Budget budget, BitSet context, boolean isBrief) {
+            patience = isBrief ? BRIEF_PATIENCE : Integer.MAX_VALUE;
             this.part = part;
             this.model = model;
             this.budget = budget;
@@ -100,6 +119,9 @@ final class Cores {
 
         /// @throws Exhausted if there is no time for more
         private Decision decide(Part weakened, long steps) {
+            if (patience <= 0) {
+                throw new Exhausted("too many attempts have removed nothing");
+            }
             for (Engine engine : Engines.SINGLE) {
                 budget.steps(weakened.size());
                 // Where one engine needs too many steps, another one may not.
@@ -107,9 +129,11 @@ final class Cores {
                         Linearizability.decide(weakened, model, engine, budget.part(steps));
                 if (decision instanceof Decision.Linearizable
                         || decision instanceof Decision.NotLinearizable) {
+                    patience -= decision instanceof Decision.Linearizable ? 1 : 0;
                     return decision;
                 }
             }
+            patience -= UNDECIDED_COST;
             return new Decision.Unfit("no engine decided");
         }
     }

@@ -5,7 +5,9 @@ import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.model.AppendList;
 import dev.ordeal.checker.model.Bank;
 import dev.ordeal.checker.model.Counter;
+import dev.ordeal.checker.model.KeyValue;
 import dev.ordeal.checker.model.Model;
+import dev.ordeal.checker.model.MonotonicIds;
 import dev.ordeal.checker.model.Mutex;
 import dev.ordeal.checker.model.Queue;
 import dev.ordeal.checker.model.UniqueIds;
@@ -33,7 +35,7 @@ final class Engines {
             new Engine(
                     "search", "no other engine knows this model", Engines::any, 0, Search::decide);
 
-    /// A baseline for comparison, which is asked only by its name, or beside the search.
+    /// A baseline for comparison, which is asked only by its name.
     static final Engine PORCUPINE =
             new Engine("porcupine", NO_SEARCH, Engines::any, 0, Porcupine::decide);
 
@@ -56,6 +58,12 @@ final class Engines {
                             "two-values",
                             "two values are written, and the changes between them are searched",
                             uncertain(20_000_000, Engines::twoValues)),
+                    new Engine(
+                            "appends",
+                            "the reads show the order of the appends",
+                            KeyValue.class::isInstance,
+                            100,
+                            AppendedTexts::decide),
                     distinct("distinct-queue", Queue.Discipline.FIFO, UniqueValueQueue::decide),
                     new Engine(
                             "queue-elements",
@@ -87,6 +95,12 @@ final class Engines {
                             300,
                             UniqueIdsRule::decide),
                     new Engine(
+                            "increasing-ids",
+                            NO_SEARCH,
+                            MonotonicIds.class::isInstance,
+                            100,
+                            IncreasingIds::decide),
+                    new Engine(
                             "matching",
                             "the elements have no order",
                             UnorderedQueue.class::isInstance,
@@ -106,8 +120,23 @@ final class Engines {
                             CounterBounds::decide),
                     BANK);
 
-    /// For deciding: where the search is lost, Porcupine's may not be.
-    static final List<Engine> ALL = with(SideBySide.of(SEARCH, PORCUPINE));
+    /// The general searches. The proof without orders joins late, because the cores of the first search explain a violation better.
+    private static final List<Turns.Entry> SEARCHES =
+            List.of(
+                    new Turns.Entry(Search::start, 0),
+                    new Turns.Entry(Porcupine::start, 1),
+                    new Turns.Entry(Beam::new, 1),
+                    new Turns.Entry(PossibleStates::new, 2_000_000));
+
+    /// For deciding: where one search is lost, another may not be.
+    static final List<Engine> ALL =
+            with(
+                    new Engine(
+                            SEARCH.name(),
+                            SEARCH.why(),
+                            Engines::any,
+                            0,
+                            (part, model, budget) -> Turns.decide(SEARCHES, part, model, budget)));
 
     /// For explaining, which asks often and with small bounds.
     static final List<Engine> SINGLE = with(SEARCH);

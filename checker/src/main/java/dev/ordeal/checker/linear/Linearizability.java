@@ -44,6 +44,10 @@ public final class Linearizability {
         public int operations() {
             return part.size();
         }
+
+        PartResult with(Decision evidence, String source) {
+            return new PartResult(part, evidence, source, why, nanos);
+        }
     }
 
     /// The names that `check` accepts, in addition to [#AUTO].
@@ -51,9 +55,10 @@ public final class Linearizability {
         return Engines.names();
     }
 
-    /// Whether the evidence of this engine holds whatever all other operations did. A [BankWindow] does not.
+    /// Whether the evidence of this engine holds whatever all other operations did. A [BankWindow] does not, nor that of
+    /// [PossibleStates].
     public static boolean provesByCores(String engine) {
-        return !engine.equals(Engines.BANK.name());
+        return !engine.equals(Engines.BANK.name()) && !engine.equals(PossibleStates.NAME);
     }
 
     /// Decides a history with the best engines for it. Parts are in the order of their first operations.
@@ -210,14 +215,15 @@ public final class Linearizability {
                 proof.length == 0
                         ? IntStream.range(0, part.size())
                         : Arrays.stream(proof).map(part::place).sorted();
-        int[] smallest =
-                Cores.smallest(part, model, budget, places.filter(part::required).toArray());
-        int[] core = part.operations(smallest);
+        int[] required = places.filter(part::required).toArray();
+        if (result.engine.equals(Engines.SEARCH.name())) {
+            return SearchEvidence.explain(result, required, model, budget);
+        }
+        int[] core = part.operations(Cores.smallest(part, model, budget, required));
         String words =
                 sentence.isEmpty()
                         ? Descriptions.core(part.history(), core, "linearizable")
                         : sentence;
-        Decision decision = new Decision.NotLinearizable(words, core);
-        return new PartResult(part, decision, result.engine, result.why, result.nanos);
+        return result.with(new Decision.NotLinearizable(words, core), result.engine);
     }
 }

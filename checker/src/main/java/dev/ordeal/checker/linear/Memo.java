@@ -17,6 +17,7 @@ final class Memo {
     private int[] next = new int[64];
     private long[] entries;
     private int count;
+    private long grownBytes;
 
     /// For each configuration: the previous one, and the end of its operations in `trail`.
     private long[] ways = new long[64];
@@ -63,6 +64,15 @@ final class Memo {
         ways[count] = ((long) from << 32) | trailLength;
         heads[bucket] = ++count;
         return count;
+    }
+
+    int size() {
+        return count;
+    }
+
+    /// Gives back the memory of the configurations, after which this memo must not be used.
+    void release() {
+        budget.giveBack(grownBytes);
     }
 
     int level(int configuration) {
@@ -155,6 +165,7 @@ final class Memo {
             heads[bucket] = e;
         }
         budget.giveBack(now);
+        grownBytes += now;
     }
 
     private static long mix(long value) {

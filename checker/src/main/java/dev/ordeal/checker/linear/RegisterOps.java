@@ -7,6 +7,7 @@ import dev.ordeal.checker.history.Values;
 import dev.ordeal.checker.model.Absent;
 import dev.ordeal.checker.model.Access;
 import dev.ordeal.checker.model.Model;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// The operations of a part on a register, in arrays. Values are numbered from 0; 0 is the initial value.
@@ -118,6 +119,22 @@ final class RegisterOps {
             unknownWrites += to[i] >= 0 && !part.required(i) ? 1 : 0;
         }
         values = numbers.size();
+    }
+
+    /// Makes the operations of a register that another object was reduced to. No value has a number above the size of the part.
+    RegisterOps(Part part, Model<?> model, byte[] kind, int[] from, int[] to, Budget budget) {
+        this.part = part;
+        this.model = model;
+        this.kind = kind;
+        this.from = from;
+        this.to = to;
+        n = part.size();
+        values = n + 1;
+        numbers = new LongIntMap(budget);
+        inv = new int[n];
+        ret = new int[n];
+        Arrays.setAll(inv, part::invokeRank);
+        Arrays.setAll(ret, part::returnRank);
     }
 
     private @Nullable String unfit(Access access, int operation) {

@@ -1,14 +1,15 @@
 package dev.ordeal.checker.linear;
 
 import dev.ordeal.checker.bounds.Budget;
-import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.model.Access;
 import dev.ordeal.checker.model.Bank;
 import dev.ordeal.checker.model.Call;
 import dev.ordeal.checker.model.EtcdStore;
 import dev.ordeal.checker.model.Model;
+import dev.ordeal.checker.model.Models;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Seven rules leave out what cannot help:
 ///
-/// - An operation that changes nothing is placed as soon as it fits, without alternatives.
+/// - An operation that changes nothing is placed as soon as it fits, without alternatives. For a user's model, the search guesses which
+/// these are, and [checks that][#confirmsGuesses] before it reports a violation.
 /// - Of equal open operations, the one with the earliest deadline is placed first.
 /// - A configuration is unnecessary if a known one used fewer optional operations, and so is an optional operation that changes
 /// nothing. They are used as late as possible ([Deferred]).
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// - An operation waits if it has no key in common with the one that must return now, not even by way of others ([ValuesAhead#tie]).
 /// - First comes the operation that must return now, then those that make it possible, then by deadline. In a bank, the transfers that
 /// lead to an open read come first ([SumsAhead]).
-final class Search<S> {
+final class Search<S> implements Resumable {
     private static final int NEVER = Integer.MAX_VALUE;
 
     /// The number of returns for which goals are checked in advance, and the number of later operations that may rescue them.
@@ -63,6 +65,9 @@ final class Search<S> {
 
     private final int[] kind;
     private final boolean[] pure;
+
+    /// The kinds of operation that fit every state, and so are no goals.
+    private final BitSet blindKinds = new BitSet();
 
     /// For each kind of operation, what it does to a register.
     private final @Nullable Access[] access;
@@ -127,9 +132,9 @@ final class Search<S> {
     private int waitingCount;
 
     /// The postponed uses of optional operations.
-    private final Deferred deferred;
+    private Deferred deferred;
 
-    private final Memo memo;
+    private Memo memo;
     private final int[] stamp;
     private int stampNow;
 
@@ -141,13 +146,27 @@ final class Search<S> {
     /// The furthest return at which a configuration was abandoned.
     private int lostLevel = -1;
 
+    /// Whether the model was completed from later responses, so that these are part of a proof.
+    private final boolean hasHindsight;
+
+    /// Whether operations that [seem read-only][Transitions#seemsReadOnly] are taken for reads, and those that were.
+    private boolean guessesReads;
+
+    private final BitSet guessed = new BitSet();
+
+    /// The operations that were placed as reads on the model's word.
+    private final BitSet knownReads = new BitSet();
+
+    /// The configuration from which the current one was reached.
+    private int from;
+
     static Decision decide(Part part, Model<?> model, Budget budget) {
+        return start(part, model, budget).finish();
+    }
+
+    static Resumable start(Part part, Model<?> model, Budget budget) {
         Model<?> known = model instanceof EtcdStore store ? inHindsight(part, store) : model;
-        Decision decision = new Search<>(part, known, budget).decide();
-        // Later responses are part of that proof.
-        return !known.equals(model) && decision instanceof Decision.NotLinearizable
-                ? new Decision.NotLinearizable()
-                : decision;
+        return new Search<>(part, known, !known.equals(model), budget);
     }
 
     private static Model<?> inHindsight(Part part, EtcdStore store) {
@@ -159,7 +178,8 @@ final class Search<S> {
         return store.inHindsight(required, others);
     }
 
-    private Search(Part part, Model<S> model, Budget budget) {
+    private Search(Part part, Model<S> model, boolean hasHindsight, Budget budget) {
+        this.hasHindsight = hasHindsight;
         this.part = part;
         this.model = model;
         this.budget = budget;
@@ -175,6 +195,7 @@ final class Search<S> {
         for (int k = 0; k < pureKind.length; k++) {
             pureKind[k] = transitions.readOnly(k);
             access[k] = transitions.access(k);
+            blindKinds.set(k, transitions.blind(k));
         }
         pure = pureKind;
         long[] returns = new long[n];
@@ -239,13 +260,14 @@ final class Search<S> {
         deferred = new Deferred(budget);
         memo = new Memo(doneWords, usedWords, budget);
         stamp = new int[transitions.kinds()];
+        guessesReads = !Models.isBuiltIn(model) && ahead == null;
     }
 
     private long[] dependent() {
         int[] last = new int[transitions.kinds()];
         Arrays.fill(last, -1);
         for (int i : invoked) {
-            if (!transitions.blind(kind[i])) {
+            if (!blindKinds.get(kind[i])) {
                 last[kind[i]] = Math.max(last[kind[i]], Math.min(level[i], NEVER - 1));
             }
         }
@@ -256,21 +278,14 @@ final class Search<S> {
                 .toArray();
     }
 
-    Decision decide() {
-        try {
-            return search();
-        } catch (Exhausted e) {
-            return new Decision.Open(e.why(), progress());
-        }
-    }
-
-    private Decision search() {
+    @Override
+    public @Nullable Decision resume(long workLimit) {
         if (levels == 0) {
             return new Decision.Linearizable(new int[0]);
         }
         open();
-        int from = 0;
-        while (true) {
+        while (work() < workLimit) {
+            transitions.addWork(Transitions.MEMO_WORK + occupant.length);
             if (settle()) {
                 return new Decision.Linearizable(part.operations(memo.orderEndingAfter(from)));
             }
@@ -286,7 +301,7 @@ final class Search<S> {
             do {
                 long next = next();
                 if (next < 0) {
-                    return violated();
+                    return conclude();
                 }
                 from = (int) (next >>> 32);
                 by = (int) next;
@@ -295,6 +310,76 @@ final class Search<S> {
             } while (transitions.next(state, kind[by]) == Transitions.NONE);
             take(by);
         }
+        return null;
+    }
+
+    /// Reports the violation when everything has been tried. After a wrong guess it starts again instead, and returns null.
+    private @Nullable Decision conclude() {
+        if (guessed.isEmpty()) {
+            return violated();
+        }
+        // States that the hints of the model have ruled out or merged cannot be checked.
+        boolean canCheck = lostLevel < 0 && indifferent == Transitions.NONE;
+        if (canCheck && confirmsGuesses()) {
+            return violated();
+        }
+        guessesReads = canCheck;
+        guessed.clear();
+        memo.release();
+        memo = new Memo(doneWords, usedWords, budget);
+        deferred = new Deferred(budget);
+        Arrays.fill(done, 0);
+        Arrays.fill(used, 0);
+        at = 0;
+        state = 0;
+        from = 0;
+        best = 0;
+        bestLevel = -1;
+        lostLevel = -1;
+        return null;
+    }
+
+    /// Whether no operation that was taken for a read changes any state at which it could have been placed instead. Then every order
+    /// leads through states that the search has seen. Otherwise the operation's family no longer seems read-only.
+    private boolean confirmsGuesses() {
+        LongIntMap checked = new LongIntMap(budget);
+        for (int configuration = 1; configuration <= memo.size(); configuration++) {
+            budget.step();
+            at = memo.level(configuration);
+            state = memo.state(configuration);
+            int known = checked.size();
+            if (checked.number((long) at << 32 | state) > known && hasWrongGuessHere()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Checks the open operations, and those that returned after all changes that certainly have a place were invoked.
+    private boolean hasWrongGuessHere() {
+        open();
+        for (int i : occupant) {
+            if (i >= 0 && isWrongGuess(i)) {
+                return true;
+            }
+        }
+        int lastInvocation = -1;
+        for (int l = at - 1; l >= 0 && part.returnRank(byReturn[l]) > lastInvocation; l--) {
+            budget.step();
+            int i = byReturn[l];
+            if (isWrongGuess(i)) {
+                return true;
+            }
+            if (!guessed.get(i) && !knownReads.get(i)) {
+                lastInvocation = Math.max(lastInvocation, part.invokeRank(i));
+            }
+        }
+        return false;
+    }
+
+    private boolean isWrongGuess(int i) {
+        int next = guessed.get(i) ? transitions.probe(state, kind[i]) : state;
+        return next != state && next != Transitions.NONE;
     }
 
     /// What to try next: a configuration, and an operation; -1 if everything was tried.
@@ -383,6 +468,7 @@ final class Search<S> {
                 k++;
             }
             budget.steps(k);
+            transitions.addWork(k);
             lastFor[state] = k == dependent.length ? -1 : 1 + ~(int) (dependent[k] >>> 32);
         }
         return Math.max(-1, lastFor[state] - 1);
@@ -417,9 +503,15 @@ final class Search<S> {
             }
             for (int s = 0; s < occupant.length; s++) {
                 int i = occupant[s];
-                if (isOpen(s)
-                        && (pure[kind[i]] || transitions.readOnlyFrom(state, kind[i]))
-                        && transitions.next(state, kind[i]) == state) {
+                if (!isOpen(s)) {
+                    continue;
+                }
+                boolean isRead = pure[kind[i]] || transitions.readOnlyFrom(state, kind[i]);
+                boolean isGuess = !isRead && guessesReads && transitions.seemsReadOnly(kind[i]);
+                if ((isRead || isGuess) && transitions.next(state, kind[i]) == state) {
+                    if (guessesReads) {
+                        (isGuess ? guessed : knownReads).set(i);
+                    }
                     take(i);
                     changed = true;
                 }
@@ -431,14 +523,16 @@ final class Search<S> {
     /// Whether an operation that must return soon does not fit and never will: neither the state nor any operation before its
     /// return leads to it.
     private boolean isLost() {
-        int end = Math.min(levels, at + MAX_GOALS);
-        for (int l = at; l < end; l++) {
+        int end = Math.min(levels, at + (blindKinds.isEmpty() ? MAX_GOALS : MAX_RESCUERS));
+        for (int l = at, goals = 0; l < end && goals < MAX_GOALS; l++) {
             int goal = byReturn[l];
             // If it is not invoked yet, another operation may hold its slot.
             boolean open = part.invokeRank(goal) < part.returnRank(byReturn[at]);
-            if (!(open && isDone(slot[goal]))
-                    && transitions.neverFits(state, kind[goal])
-                    && !isRescued(goal, invokedBefore[l])) {
+            if (blindKinds.get(kind[goal]) || (open && isDone(slot[goal]))) {
+                continue;
+            }
+            goals++;
+            if (transitions.neverFits(state, kind[goal]) && !isRescued(goal, invokedBefore[l])) {
                 lostLevel = Math.max(lostLevel, l);
                 return true;
             }
@@ -648,13 +742,27 @@ final class Search<S> {
     }
 
     private Decision violated() {
+        if (hasHindsight) {
+            return new Decision.NotLinearizable();
+        }
         // No order gets past this return, so later returns are not needed for the proof.
         int[] proof = Arrays.copyOf(byReturn, Math.max(bestLevel, lostLevel) + 1);
         Arrays.sort(proof);
         return part.violated("", proof);
     }
 
-    private Decision.Progress progress() {
+    @Override
+    public long work() {
+        return transitions.work();
+    }
+
+    @Override
+    public int furthestRank() {
+        return bestLevel < 0 ? -1 : part.returnRank(byReturn[bestLevel]);
+    }
+
+    @Override
+    public Decision.Progress progress() {
         if (best == 0) {
             return Decision.Progress.NONE;
         }

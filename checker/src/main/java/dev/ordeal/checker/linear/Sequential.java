@@ -1,5 +1,7 @@
 package dev.ordeal.checker.linear;
 
+import static dev.ordeal.checker.linear.Hashes.mix;
+
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.history.History;
@@ -19,7 +21,8 @@ import java.util.stream.IntStream;
 /// Unlike linearizability, this cannot be decided for each key separately, because the keys may have orders but no common one. So
 /// the search covers all keys at once. A configuration consists of the operations that are done and the states of all objects. An
 /// operation that changes no state is placed as soon as it fits, which excludes no later choice. In registers, a value is not
-/// replaced while an operation must still read it and no other one can write it again.
+/// replaced while an operation must still read it and no other one can write it again. Registers with unique values
+/// seldom need the search: see [UniqueValueSequence].
 public final class Sequential {
     private static final int MAX_ATTEMPTS = 400;
     private static final int STEPS_AN_ATTEMPT = 200_000;
@@ -40,16 +43,24 @@ public final class Sequential {
                     }
                 }
             }
-            Decision decision = new Run<>(parts, model, all, budget).decide();
-            return decision instanceof Decision.NotLinearizable
-                    ? explained(parts, model, all, budget)
+            Decision decision = UniqueValueSequence.decide(parts, model, all, budget);
+            if (decision instanceof Decision.Unfit) {
+                decision = search(parts, model, all, budget);
+            }
+            return decision instanceof Decision.NotLinearizable(var sentence, int[] core)
+                    ? new Decision.NotLinearizable(
+                            Descriptions.core(history, core, "sequentially consistent"), core)
                     : decision;
         } catch (Exhausted e) {
             return new Decision.Open(e.why());
         }
     }
 
-    private static Decision explained(Part[] parts, Model<?> model, BitSet core, Budget budget) {
+    private static Decision search(Part[] parts, Model<?> model, BitSet core, Budget budget) {
+        Decision decision = new Run<>(parts, model, core, budget).decide();
+        if (!(decision instanceof Decision.NotLinearizable)) {
+            return decision;
+        }
         AtomicInteger attempts = new AtomicInteger();
         Cores.leaveOut(
                 core,
@@ -58,10 +69,7 @@ public final class Sequential {
                         attempts.incrementAndGet() > MAX_ATTEMPTS
                                 ? new Decision.Open("there were enough attempts")
                                 : attempt(parts, model, fewer, budget.part(STEPS_AN_ATTEMPT)));
-        int[] operations = core.stream().toArray();
-        return new Decision.NotLinearizable(
-                Descriptions.core(parts[0].history(), operations, "sequentially consistent"),
-                operations);
+        return new Decision.NotLinearizable("", core.stream().toArray());
     }
 
     private static Decision attempt(Part[] parts, Model<?> model, BitSet required, Budget budget) {
@@ -328,12 +336,6 @@ public final class Sequential {
 
         private static long key(int part, int state) {
             return 1L << 62 | (long) part << 31 | state;
-        }
-
-        private static long mix(long value) {
-            long mixed = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
-            mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
-            return mixed ^ (mixed >>> 31);
         }
 
         /// Whether this configuration is new, by a hash of 95 bits: after a billion configurations the probability of an error is

@@ -1,12 +1,14 @@
 package dev.ordeal.checker.linear;
 
 import dev.ordeal.checker.bounds.Budget;
+import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.model.Access;
 import dev.ordeal.checker.model.Call;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.SharedState;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,13 @@ final class Transitions<S> {
     /// With many kinds, an entry is needed only while its operations are open. A table of all would be the largest and slowest part.
     private static final int MOST_ASKED = 1 << 13;
 
+    private static final int MOST_ASKED_IF_ENLARGED = 1 << 16;
+
+    /// The [work][#work] of a call of the model with a small state, and of looking up a configuration in a large table.
+    private static final int STEP_WORK = 10;
+
+    static final int MEMO_WORK = 10;
+
     private final Model<S> model;
     private final Budget budget;
     private final CallKinds calls;
@@ -44,6 +53,18 @@ final class Transitions<S> {
 
     private final LongIntMap rescues;
     private final boolean fewKinds;
+    private int mostAsked = MOST_ASKED;
+
+    /// The kinds for which the model has been asked whether they are read-only, and those that are.
+    private final BitSet classified = new BitSet();
+
+    private final BitSet readOnly = new BitSet();
+
+    /// The [families][CallKinds#family] of which a call has changed a state.
+    private final BitSet changing = new BitSet();
+
+    private boolean knowsDeadEnds;
+    private long work;
 
     Transitions(Part part, Model<S> model, Budget budget) {
         this.model = model;
@@ -70,7 +91,39 @@ final class Transitions<S> {
     }
 
     boolean readOnly(int kind) {
-        return model.readOnly(calls.call(kind));
+        if (!classified.get(kind)) {
+            classified.set(kind);
+            readOnly.set(kind, model.readOnly(calls.call(kind)));
+        }
+        return readOnly.get(kind);
+    }
+
+    /// Whether no call of this kind's family has changed a state so far. That is only a guess.
+    boolean seemsReadOnly(int kind) {
+        return !changing.get(calls.family(kind));
+    }
+
+    int family(int kind) {
+        return calls.family(kind);
+    }
+
+    /// Whether the model has said of any state that it does not [lead][Model#leadsTo] to a call.
+    boolean knowsDeadEnds() {
+        return knowsDeadEnds;
+    }
+
+    /// A deterministic measure of the time that a search has taken. The unit is one look-up in this table, about 10 ns.
+    long work() {
+        return work;
+    }
+
+    void addWork(int units) {
+        work += units;
+    }
+
+    /// Keeps more entries, for a search that works on many states at once.
+    void enlargeCache() {
+        mostAsked = MOST_ASKED_IF_ENLARGED;
     }
 
     /// [Model#readOnlyFrom].
@@ -84,8 +137,22 @@ final class Transitions<S> {
 
     /// The state after a call, or [#NONE].
     int next(int state, int kind) {
+        work++;
         int known = known(state, kind);
         return known > 0 ? known - 2 : known == NEVER_FITS ? NONE : ask(state, kind);
+    }
+
+    /// As [#next], for a call that may never meet this state in any order. A model need not expect that, so its exception counts as a
+    /// refusal.
+    int probe(int state, int kind) {
+        try {
+            return next(state, kind);
+        } catch (Exhausted e) {
+            throw e;
+        } catch (RuntimeException e) {
+            work += 100 * STEP_WORK;
+            return NONE;
+        }
     }
 
     /// Whether a call is impossible in a state, and remains so until another call [rescues][#rescues] the state.
@@ -132,16 +199,22 @@ final class Transitions<S> {
         Call call = calls.call(kind);
         S to = model.step(from, call).orElse(null);
         int next = to == null ? NONE : number(to, state);
-        if (next != NONE && next != state && model.readOnly(call)) {
+        work += STEP_WORK + weight(from) / 32;
+        if (next != NONE && next != state) {
+            work += STEP_WORK;
+            changing.set(calls.family(kind));
+        }
+        if (next != NONE && next != state && readOnly(kind)) {
             throw new IllegalStateException(
                     "the model %s says that %s changes nothing, but it changed %s to %s"
                             .formatted(model.name(), call, from, to));
         }
         int entry = next != NONE || model.leadsTo(from, call) ? next + 2 : NEVER_FITS;
+        knowsDeadEnds |= entry == NEVER_FITS;
         if (fewKinds) {
             rows[state][kind] = entry;
         } else {
-            if (asked.size() == MOST_ASKED) {
+            if (asked.size() == mostAsked) {
                 asked.clear();
             }
             asked.put(((long) state << 32) | kind, entry);

@@ -14,12 +14,12 @@ class BudgetTest {
         Budget busy = budget(seconds, true);
         Budget idle = budget(seconds, false);
         seconds.set(2);
-        assertThat(busy.isUsedUp(0)).isFalse();
+        assertThat(busy.isTimeUp()).isFalse();
         seconds.set(100);
-        assertThat(busy.isUsedUp(0)).isFalse();
-        assertThat(idle.isUsedUp(0)).isTrue();
+        assertThat(busy.isTimeUp()).isFalse();
+        assertThat(idle.isTimeUp()).isTrue();
         seconds.set(300);
-        assertThat(busy.isUsedUp(0)).isTrue();
+        assertThat(busy.isTimeUp()).isTrue();
     }
 
     private static Budget budget(AtomicLong seconds, boolean countsWork) {

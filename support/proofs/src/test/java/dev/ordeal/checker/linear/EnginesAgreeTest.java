@@ -106,6 +106,7 @@ class EnginesAgreeTest {
                     "stack", "distinct-stack",
                     "priority-queue", "distinct-priority-queue",
                     "unique-ids", "unique-ids",
+                    "monotonic-ids", "increasing-ids",
                     "unordered-queue", "matching",
                     "append-list", "grow-only");
 
@@ -260,7 +261,7 @@ class EnginesAgreeTest {
                 }
                 case Decision.NotLinearizable(String sentence, int[] core) -> {
                     claim(!expected, () -> engine + " finds it not linearizable: " + sentence);
-                    if (!Linearizability.provesByCores(engine)) {
+                    if (engine.equals(Engines.BANK.name())) {
                         claim(
                                 BankProof.holds(
                                         history, (Bank) model, core, Bounds.defaults().start()),

@@ -89,12 +89,12 @@ class SequentialTest {
                 .isInstanceOf(Decision.Linearizable.class);
     }
 
-    private interface Must {
+    interface Must {
         boolean beIn(int operation);
     }
 
     /// The oracle: all orders that keep the order of each process.
-    private static <S> boolean tryAll(History history, Model<S> model, Must must) {
+    static <S> boolean tryAll(History history, Model<S> model, Must must) {
         return from(history, model, must, new BitSet(), new HashMap<>());
     }
 

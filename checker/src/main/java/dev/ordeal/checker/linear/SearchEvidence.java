@@ -1,0 +1,80 @@
+package dev.ordeal.checker.linear;
+
+import dev.ordeal.checker.bounds.Budget;
+import dev.ordeal.checker.bounds.Exhausted;
+import dev.ordeal.checker.linear.Linearizability.PartResult;
+import dev.ordeal.checker.model.Model;
+import dev.ordeal.checker.model.Models;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Optional;
+
+/// Explains a violation that the general searches have found. Their proof is the whole history up to some return, and it need not have a
+/// small core: if a value is written again and again, a core that rules out a read of it contains every such write. Minimizing would then
+/// take much longer than deciding, and help nobody. The evidence of [PossibleStates] is short in that case too.
+final class SearchEvidence {
+    /// The greatest number of operations that a person still reads.
+    private static final int MAX_READABLE = 64;
+
+    private static final long STATES_WORK_PER_OPERATION = 5_000;
+
+    private SearchEvidence() {}
+
+    /// Returns the result with the shortest evidence that is cheap to find.
+    ///
+    /// @param proof places in the part, ascending
+    static PartResult explain(PartResult result, int[] proof, Model<?> model, Budget budget) {
+        // Of the general searches, only PossibleStates has words for what it finds.
+        if (result.decision() instanceof Decision.NotLinearizable found
+                && !found.sentence().isEmpty()) {
+            return result.with(found, PossibleStates.NAME);
+        }
+        Part part = result.part();
+        if (proof.length <= MAX_READABLE) {
+            return describe(result, Cores.smallest(part, model, budget, proof));
+        }
+        // The hints of a built-in model make cores cheap, and its diagnoses need them.
+        boolean isBuiltIn = Models.isBuiltIn(model);
+        int[] core = isBuiltIn ? Cores.shrinkBriefly(part, model, budget, proof) : proof;
+        if (core.length > MAX_READABLE) {
+            Optional<Decision> states = followStates(part, model, budget.part());
+            if (states.isPresent()) {
+                return result.with(states.get(), PossibleStates.NAME);
+            }
+        }
+        return describe(
+                result,
+                isBuiltIn
+                        ? Cores.smallest(part, model, budget, core)
+                        : Cores.shrinkBriefly(part, model, budget, core));
+    }
+
+    private static Optional<Decision> followStates(Part part, Model<?> model, Budget budget) {
+        try {
+            long work = STATES_WORK_PER_OPERATION * part.size();
+            return Optional.ofNullable(new PossibleStates(part, model, budget).resume(work))
+                    .filter(Decision.NotLinearizable.class::isInstance);
+        } catch (Exhausted e) {
+            return Optional.empty();
+        } finally {
+            budget.release();
+        }
+    }
+
+    private static PartResult describe(PartResult result, int[] places) {
+        Part part = result.part();
+        int[] core = part.operations(places);
+        String sentence = Descriptions.core(part.history(), core, "linearizable");
+        if (core.length > MAX_READABLE) {
+            int last =
+                    Arrays.stream(places)
+                            .boxed()
+                            .max(Comparator.comparingInt(part::returnRank))
+                            .orElseThrow();
+            sentence =
+                    "these %s operations are not linearizable; the last to return is %s"
+                            .formatted(core.length, part.words(last));
+        }
+        return result.with(new Decision.NotLinearizable(sentence, core), result.engine());
+    }
+}

@@ -1,0 +1,151 @@
+package dev.ordeal.checker.linear;
+
+import dev.ordeal.checker.bounds.Budget;
+import dev.ordeal.checker.bounds.Exhausted;
+import dev.ordeal.checker.model.Model;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Lets several searches take turns, because each is slow for other histories. The first decision counts. The turns begin short and
+/// grow, so the check takes only a few times as long as the best search would alone. They are measured in work, not in time, so the
+/// result is the same on every machine.
+///
+/// The search that has come furthest gets longer turns. Of equals that is the first one, which is the best at proving that there is no
+/// order.
+final class Turns {
+    /// About a fifth of a millisecond.
+    private static final long FIRST_TURN = 20_000;
+
+    private static final long LONGEST_TURN = 10_000_000;
+    private static final int LONG_TURN_FACTOR = 4;
+
+    /// The memory of the first search. What it needs grows exponentially with the concurrency, so more would seldom help. A larger
+    /// bound still raises it, to a fraction of that bound.
+    private static final long MIN_BYTES = 256 << 20;
+
+    private static final long BYTES_PER_OPERATION = 4 << 10;
+    private static final int BOUND_DIVISOR = 10;
+
+    /// Each of the other searches may use this fraction of that.
+    private static final int OTHERS_DIVISOR = 4;
+
+    /// Starts a search.
+    @FunctionalInterface
+    interface Starter {
+        Resumable start(Part part, Model<?> model, Budget budget);
+    }
+
+    /// A search that takes part.
+    ///
+    /// @param delay the work that the first search does before this one joins
+    record Entry(Starter starter, long delay) {}
+
+    private static final class Player {
+        final Entry entry;
+        final Budget budget;
+        @Nullable Resumable search;
+        long allowedWork;
+        int furthestRank = -1;
+
+        Player(Entry entry, Budget budget) {
+            this.entry = entry;
+            this.budget = budget;
+        }
+    }
+
+    private final Part part;
+    private final Model<?> model;
+    private final List<Player> players = new ArrayList<>();
+
+    private final Player first;
+
+    /// The bound that the first search has reached, and the longest order of all that reached one.
+    private String whyOpen = "";
+
+    private Decision.Progress progress = Decision.Progress.NONE;
+
+    private Turns(List<Entry> entries, Part part, Model<?> model, Budget budget) {
+        this.part = part;
+        this.model = model;
+        long wanted = MIN_BYTES + BYTES_PER_OPERATION * part.size();
+        long bytes =
+                Math.min(
+                        budget.limitBytes(), Math.max(wanted, budget.limitBytes() / BOUND_DIVISOR));
+        for (Entry entry : entries) {
+            long share = players.isEmpty() ? bytes : bytes / OTHERS_DIVISOR;
+            players.add(new Player(entry, budget.share(share)));
+        }
+        first = players.getFirst();
+    }
+
+    /// Decides a part with these searches, of which the first must never give up.
+    static Decision decide(List<Entry> entries, Part part, Model<?> model, Budget budget) {
+        Turns turns = new Turns(entries, part, model, budget);
+        try {
+            return turns.play();
+        } finally {
+            turns.players.forEach(player -> player.budget.release());
+        }
+    }
+
+    private Decision play() {
+        Player favourite = first;
+        // Enough for a history in which the first search hardly ever returns.
+        first.allowedWork = 50L * part.size();
+        for (long turn = FIRST_TURN;
+                !players.isEmpty();
+                turn = Math.min(turn + turn / 8, LONGEST_TURN)) {
+            for (Player player : List.copyOf(players)) {
+                if (first.allowedWork < player.entry.delay && players.contains(first)) {
+                    continue;
+                }
+                long work = player.equals(favourite) ? LONG_TURN_FACTOR * turn : turn;
+                Decision decision = takeTurn(player, work);
+                if (decision instanceof Decision.Unfit) {
+                    players.remove(player);
+                    player.search = null;
+                    player.budget.release();
+                } else if (decision != null) {
+                    return decision;
+                }
+            }
+            favourite = chooseFavourite();
+        }
+        return new Decision.Open(whyOpen, progress);
+    }
+
+    /// Returns null if the search goes on, and [Decision.Unfit] if it has ended without a result.
+    private @Nullable Decision takeTurn(Player player, long work) {
+        player.allowedWork += work;
+        Resumable search = player.search;
+        try {
+            if (search == null) {
+                search = player.entry.starter.start(part, model, player.budget);
+                player.search = search;
+            }
+            Decision decision = search.resume(player.allowedWork);
+            player.furthestRank = search.furthestRank();
+            return decision;
+        } catch (Exhausted e) {
+            if (player.equals(first)) {
+                whyOpen = e.why();
+            }
+            Decision.Progress own = search == null ? Decision.Progress.NONE : search.progress();
+            if (own.order().length > progress.order().length || progress.order().length == 0) {
+                progress = own;
+            }
+            return new Decision.Unfit(e.why());
+        }
+    }
+
+    private Player chooseFavourite() {
+        Player leader = first;
+        for (Player player : players) {
+            if (player.furthestRank > leader.furthestRank) {
+                leader = player;
+            }
+        }
+        return leader;
+    }
+}
