@@ -11,21 +11,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// `./ordeal bench check`: measures the judge. Each measurement runs in its own JVM, whose heap is limited to the size in the
+/// `./ordeal bench check`: measures the judge, by default on [drawn shapes][ShapeBench]. Each measurement of fixed histories runs in its own JVM, whose heap is limited to the size in the
 /// table. This shows that such a heap is enough.
 @Command(
         name = "check",
         description = {
-            "Measures how long the checker takes. Each generated history is checked several times in its own JVM, whose heap is limited to the size in the table.",
-            "The first time is what a single command takes, and the best time is that of a warm JVM. A separate row measures loading the file."
+            "Looks for histories that the checker is slow for. For each model and level it draws two shapes, a correct one and one with a stale answer, with few or many clients, keys, values and unknown outcomes. It checks them through the library and the command, and prints the worst ratios first. It fails if a verdict is wrong.",
+            "With --operations or --histories, it measures fixed histories instead, each several times in its own JVM, whose heap is limited to the size in the table. The first time is what a single command takes, and the best time is that of a warm JVM."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -34,13 +36,14 @@ public final class JudgeBench implements Callable<Integer> {
 
     @Spec private CommandSpec command;
 
+    @Mixin private ShapeBench shapes = new ShapeBench();
+
     @Option(
             names = "--operations",
             paramLabel = "N",
-            defaultValue = "1000000",
             description =
-                    "The number of operations in the large histories. At most 10000000, which needs 4 GiB of memory. Default: ${DEFAULT-VALUE}.")
-    private int operations;
+                    "Measure long histories of this many operations instead, such as 1000000. At most 10000000, which needs 4 GiB of memory.")
+    private @Nullable Integer operations;
 
     @Option(
             names = "--histories",
@@ -64,7 +67,7 @@ public final class JudgeBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (operations < 100 || operations > MAX_OPERATIONS) {
+        if (operations != null && (operations < 100 || operations > MAX_OPERATIONS)) {
             throw new ParameterException(
                     command.commandLine(),
                     "--operations must be from 100 to "
@@ -78,11 +81,15 @@ public final class JudgeBench implements Callable<Integer> {
                     "--histories needs a directory with a file verdicts.csv");
         }
         PrintWriter out = command.commandLine().getOut();
+        if (operations == null && histories == null) {
+            out.println("machine: " + Machine.description());
+            return shapes.run(out, markdown) ? 0 : 1;
+        }
         Path folder = scratch != null ? scratch : Files.createTempDirectory("ordeal-bench");
         List<Measurement> measurements =
                 histories != null
                         ? CheckBench.recorded(histories)
-                        : CheckBench.generated(operations, folder);
+                        : CheckBench.generated(Objects.requireNonNull(operations), folder);
         if (measurement >= 0) {
             measurements.get(measurement).take().get().forEach(figure -> row(out, figure));
             return 0;
@@ -115,7 +122,10 @@ public final class JudgeBench implements Callable<Integer> {
         line.add("-cp");
         line.add(System.getProperty("java.class.path"));
         line.add("dev.ordeal.cli.Main");
-        line.addAll(List.of("bench", "check", "--operations", String.valueOf(operations)));
+        line.addAll(List.of("bench", "check"));
+        if (operations != null) {
+            line.addAll(List.of("--operations", String.valueOf(operations)));
+        }
         line.addAll(List.of("--measurement", String.valueOf(number)));
         line.addAll(List.of("--scratch", folder.toString()));
         if (histories != null) {
