@@ -24,6 +24,9 @@ final class CpuLimit implements AutoCloseable {
     /// What a new JVM may use before its run is expected to advance.
     private static final int LOADING_SECONDS = 15;
 
+    /// Finding the processes of the nodes reads all of `/proc`. So while virtual time advances, their CPU time is measured only this seldom.
+    private static final int MAX_SKIPPED_TICKS = 20;
+
     /// The longest stall of a completed run in this process; negative before the first.
     private static final DoubleAccumulator HEALTHY_STALL_SECONDS =
             new DoubleAccumulator(Math::max, -1);
@@ -40,6 +43,7 @@ final class CpuLimit implements AutoCloseable {
     private double lastCpuSeconds = Double.POSITIVE_INFINITY;
     private long lastVirtualNanos = -1;
     private double usedSeconds;
+    private int skippedTicks;
 
     /// The CPU time since virtual time last advanced.
     private double stallSeconds;
@@ -102,14 +106,26 @@ final class CpuLimit implements AutoCloseable {
         if (ticks == null) {
             return;
         }
+        long virtualNanos = jvm.virtualNanos();
+        boolean hasAdvanced = virtualNanos != lastVirtualNanos;
+        lastVirtualNanos = virtualNanos;
+        if (hasAdvanced) {
+            stallSeconds = 0;
+        }
+        boolean isFirst = lastCpuSeconds == Double.POSITIVE_INFINITY;
+        if (hasAdvanced && !isFirst && ++skippedTicks < MAX_SKIPPED_TICKS) {
+            return;
+        }
         double cpuSeconds = jvm.cpuSeconds();
         double step = Math.max(ELAPSED_SHARE, cpuSeconds - lastCpuSeconds);
         lastCpuSeconds = cpuSeconds;
         usedSeconds += step;
-        long virtualNanos = jvm.virtualNanos();
         boolean isLoading = !isWarm && virtualNanos == 0 && usedSeconds < LOADING_SECONDS;
-        stallSeconds = virtualNanos == lastVirtualNanos && !isLoading ? stallSeconds + step : 0;
-        lastVirtualNanos = virtualNanos;
+        // After skipped ticks, the step includes time in which the run still advanced.
+        if (!hasAdvanced && !isLoading && skippedTicks == 0) {
+            stallSeconds += step;
+        }
+        skippedTicks = 0;
         longestStallSeconds = Math.max(longestStallSeconds, stallSeconds);
 
         enforce();

@@ -25,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -52,7 +53,8 @@ final class SimulatedJvm implements AutoCloseable {
                     "-XX:Tier4BackEdgeThreshold=200000",
                     "-XX:InlineSmallCode=1000");
 
-    private static final long PLAIN_NANOS = 45_000_000_000L;
+    /// The CPU time that a JVM uses without the second compiler. The clock would also count what a busy machine spends on other work.
+    private static final Duration PLAIN_TIME = Duration.ofSeconds(30);
 
     /// A JVM that has made fewer runs than this gets the second compiler only after twice that time, because its search may end soon.
     private static final int MANY_RUNS = 20;
@@ -103,7 +105,6 @@ final class SimulatedJvm implements AutoCloseable {
     private int runs;
     private int loadings;
     private boolean optimizes;
-    private final long startedNanos = System.nanoTime();
 
     /// Whether it has answered its last request.
     private boolean isInStep;
@@ -142,8 +143,9 @@ final class SimulatedJvm implements AutoCloseable {
     }
 
     private boolean wouldGainByOptimizing() {
-        long plainNanos = runs >= MANY_RUNS ? PLAIN_NANOS : 2 * PLAIN_NANOS;
-        return !optimizes && loadings == 0 && System.nanoTime() - startedNanos > plainNanos;
+        Duration plainTime = PLAIN_TIME.multipliedBy(runs >= MANY_RUNS ? 1 : 2);
+        Duration usedTime = process.info().totalCpuDuration().orElse(Duration.ZERO);
+        return !optimizes && loadings == 0 && usedTime.compareTo(plainTime) > 0;
     }
 
     private SimulatedJvm optimizingSuccessor() {
@@ -436,7 +438,7 @@ final class SimulatedJvm implements AutoCloseable {
 
     /// The CPU time of this JVM and its nodes.
     double cpuSeconds() {
-        return ProcessorTime.usedBy(process.toHandle()).seconds();
+        return ProcessorTime.sumSeconds(process.toHandle());
     }
 
     /// Ends the process when virtual time next advances, or at once if the run has not begun. Any thread may call it.

@@ -20,8 +20,10 @@ public record ProcessorTime(double seconds, double programSeconds) {
     private static final DoubleAdder ORPHANED_SECONDS = new DoubleAdder();
 
     public static ProcessorTime used() {
-        ProcessorTime counted = usedBy(ProcessHandle.current());
-        return new ProcessorTime(counted.seconds + ORPHANED_SECONDS.sum(), counted.programSeconds);
+        ProcessHandle self = ProcessHandle.current();
+        return new ProcessorTime(
+                sumSeconds(self) + ORPHANED_SECONDS.sum(),
+                self.children().mapToDouble(child -> seconds(child, 2)).sum());
     }
 
     /// Call it before a child is killed. Its descendants then get another parent, and Linux no longer counts their time as ours.
@@ -29,12 +31,11 @@ public record ProcessorTime(double seconds, double programSeconds) {
         ORPHANED_SECONDS.add(child.descendants().mapToDouble(process -> seconds(process, 0)).sum());
     }
 
-    public static ProcessorTime usedBy(ProcessHandle self) {
-        return new ProcessorTime(
-                Stream.concat(Stream.of(self), self.descendants())
-                        .mapToDouble(process -> seconds(process, 0))
-                        .sum(),
-                self.children().mapToDouble(child -> seconds(child, 2)).sum());
+    /// Returns the CPU time of a process and its descendants. To find these, it reads all of `/proc`.
+    public static double sumSeconds(ProcessHandle root) {
+        return Stream.concat(Stream.of(root), root.descendants())
+                .mapToDouble(process -> seconds(process, 0))
+                .sum();
     }
 
     /// The part of it in children that have ended. A process inherits that from its launcher, which may have built Ordeal.
