@@ -46,6 +46,9 @@ final class RunOptions {
     private static final Duration DEFAULT_TIME = Duration.ofSeconds(10);
     private static final int CLIENTS_PER_STATE = 5;
 
+    /// With ten keys, a user's model is still decided quickly when all these clients time out at once, several times in a run.
+    private static final int MAX_CLIENTS_OF_OWN_MODEL = 30;
+
     @Nullable ClusterKind cluster;
     @Nullable String faults;
     @Nullable Duration time;
@@ -84,7 +87,7 @@ final class RunOptions {
                         clients,
                         Math.max(
                                 2 * nodeCount,
-                                Math.min(RunDefaults.CLIENTS, CLIENTS_PER_STATE * states)));
+                                Math.min(MAX_CLIENTS_OF_OWN_MODEL, CLIENTS_PER_STATE * states)));
     }
 
     private String requestedFaults() {
