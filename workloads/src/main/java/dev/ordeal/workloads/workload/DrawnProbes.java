@@ -36,7 +36,8 @@ final class DrawnProbes implements Mistakes.Named {
 
     private final Workload workload;
 
-    /// The names of the kinds that may change the data: all that are not known to be reads.
+    /// The names of the kinds that may change the data: all that are not known to be reads. Those with an argument come first,
+    /// because they are the likeliest to give a key its first data.
     private final List<String> changes = new ArrayList<>();
 
     private final List<String> reads = new ArrayList<>();
@@ -46,6 +47,7 @@ final class DrawnProbes implements Mistakes.Named {
         Map<String, Boolean> readsByKind = new LinkedHashMap<>();
         generate(workload.key(1), "1")
                 .limit(SAMPLES)
+                .sorted(Comparator.comparing(drawn -> drawn.argument() == null))
                 .forEach(drawn -> readsByKind.merge(drawn.f(), drawn.reads(), Boolean::logicalAnd));
         readsByKind.forEach((f, onlyReads) -> (onlyReads ? reads : changes).add(f));
     }

@@ -22,7 +22,7 @@ public record ProbeRound(List<StaleCase> staleCases, List<ChangeCase> changeCase
     ///
     /// @param preparation is sent while the cluster is healthy, and gives the key the state that the isolated node keeps
     /// @param change draws the change for the other nodes, with a new value for each attempt
-    /// @param requests returns the requests for the isolated node, given the change that the others have answered
+    /// @param requests returns the requests for the isolated node in their order, given the change that the others have answered
     public record StaleCase(
             List<Operation> preparation,
             Supplier<Operation> change,

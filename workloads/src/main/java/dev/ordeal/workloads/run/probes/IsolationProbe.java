@@ -27,6 +27,10 @@ final class IsolationProbe {
     /// The time in which a request reaches the socket of a paused node.
     private static final long DELIVERY_NANOS = 100_000_000L;
 
+    /// The time between two requests on one key, so that they arrive in their order. A leader may answer a read as if an earlier change
+    /// were committed, and so no longer from its old state.
+    private static final long SPACING_NANOS = 25_000_000L;
+
     private final ProbeCalls calls;
     private final PreparedRounds rounds;
     private final NodeId isolated;
@@ -109,17 +113,23 @@ final class IsolationProbe {
     }
 
     private void sendRequests(Change change) {
-        planRequests(change).forEach(this::send);
+        long delayNanos = 0;
+        for (Operation request : planRequests(change)) {
+            send(request, delayNanos);
+            delayNanos += SPACING_NANOS;
+        }
     }
 
     private void sendChanges(ProbeRound round) {
-        round.changeCases().forEach(each -> send(each.change().get()));
+        round.changeCases().forEach(each -> send(each.change().get(), 0));
     }
 
-    private void send(Operation request) {
+    private void send(Operation request, long delayNanos) {
         if (!time.isOver()) {
             noteSent(request);
-            requests.add(calls.sendWhenFree(isolated, request, time));
+            requests.add(
+                    time.waitFor(delayNanos)
+                            .thenCompose(due -> calls.sendWhenFree(isolated, request, time)));
         }
     }
 

@@ -17,6 +17,7 @@ import dev.ordeal.workloads.run.strikes.StrikeProbe;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Holds the strikes that isolate a node until their probes are done, and learns from each how long a failover takes.
@@ -30,6 +31,9 @@ final class Isolations {
     /// A follower stays isolated at most this much longer than a failover has taken.
     private static final long MAX_EXTRA_NANOS = 10_000_000_000L;
 
+    /// How long a deposed leader may need to hear from the others after healing.
+    private static final long STEP_DOWN_NANOS = 5_000_000_000L;
+
     private final Cluster cluster;
     private final Recorder recorder;
     private final ProbeCalls calls;
@@ -42,6 +46,9 @@ final class Isolations {
 
     /// The longest time for which the other nodes have left a change unacknowledged during a held strike.
     private long failoverNanos;
+
+    /// False once a former leader has kept that role for too long, as it does if only its log tells who leads.
+    private boolean seesLeadersStepDown = true;
 
     /// Whether the cluster has stopped serving when just one follower was isolated.
     private boolean needsEveryNode;
@@ -64,6 +71,27 @@ final class Isolations {
         this.knowsLeader = planner.knowsLeader();
         this.choice =
                 new VictimChoice(spec, disruptions, calls, knowsLeader, failover == Failover.NONE);
+    }
+
+    /// Waits until a deposed leader has stepped down, so that it is not isolated as a follower while it still takes itself for the leader.
+    CompletableFuture<Void> awaitSingleLeader() {
+        return knowsLeader && seesLeadersStepDown
+                ? recovery.delayStrikesUntil(
+                        awaitSingleLeader(calls.polling.patience(STEP_DOWN_NANOS)), load)
+                : completedFuture(null);
+    }
+
+    private CompletableFuture<Void> awaitSingleLeader(LongPredicate isOver) {
+        return cluster.leaders()
+                .thenCompose(leaders -> {
+                    if (leaders.size() <= 1 || load.isOver()) {
+                        return completedFuture(null);
+                    }
+                    seesLeadersStepDown = !isOver.test(load.nanos());
+                    return seesLeadersStepDown
+                            ? calls.polling.pause().thenCompose(later -> awaitSingleLeader(isOver))
+                            : completedFuture(null);
+                });
     }
 
     StrikeProbe newProbe(ProbeTurns.Turn turn, Disruption disruption) {

@@ -118,7 +118,15 @@ final class StrikeProbes implements StrikeProber {
         CompletableFuture<Void> turn =
                 takesTurn ? queue.enter(strike, isHeld(strike)) : completedFuture(null);
         return (turn.isDone() ? turn : turn.runAfterEither(load.over(), () -> {}))
-                .thenCompose(due -> isHeld(strike) ? turns.awaitFree() : completedFuture(null));
+                .thenCompose(due -> isHeld(strike) ? awaitReady(strike) : completedFuture(null));
+    }
+
+    private CompletableFuture<Void> awaitReady(Strike held) {
+        boolean needsRoles =
+                hasReplicas && plan.awaitsFailover() && disruptions.canIsolate(held.fault());
+        return turns.awaitFree()
+                .thenCompose(free ->
+                        needsRoles ? isolations.awaitSingleLeader() : completedFuture(null));
     }
 
     @Override
