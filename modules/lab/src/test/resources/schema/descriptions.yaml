@@ -10,6 +10,7 @@ client: [client]
 claims: {register: linearizable, queue: unordered, bank: serializable, list-append: serializable}
 may_lose_commits: true
 lock_expiry: 2s
+availability: {quorum: 3, partial_partitions: true, removed_nodes: true}
 log: {failures: [corrupt]}
 chores: {compact: {http: POST /compact}}
 faults:

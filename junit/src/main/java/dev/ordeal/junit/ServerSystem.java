@@ -2,6 +2,7 @@ package dev.ordeal.junit;
 
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.system.Availability;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
@@ -95,6 +96,11 @@ class ServerSystem implements TestedSystem, ContainerImage {
     @Override
     public boolean readyIsAnAnswer() {
         return server.ready != null;
+    }
+
+    @Override
+    public Optional<Availability> availability(int nodes) {
+        return Optional.ofNullable(server.availability);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.ordeal.junit;
 
+import dev.ordeal.nemesis.system.Availability;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -42,6 +43,7 @@ public final class TestServer {
     LinkRouting linkRouting = LinkRouting.NONE;
     @Nullable Question ready;
     @Nullable Question leader;
+    @Nullable Availability availability;
     @Nullable String imageName;
     @Nullable Path imageFolder;
 
@@ -71,6 +73,7 @@ public final class TestServer {
         copy.linkRouting = linkRouting;
         copy.ready = ready;
         copy.leader = leader;
+        copy.availability = availability;
         copy.imageName = imageName;
         copy.imageFolder = imageFolder;
         change.accept(copy);
@@ -95,6 +98,11 @@ public final class TestServer {
     /// Sets how to ask a node whether it is the leader. Faults that aim at the leader need that.
     public TestServer leader(Question isLeader) {
         return copyWith(copy -> copy.leader = isLeader);
+    }
+
+    /// Says when the cluster must serve during faults. By default a majority must, in each run in which the leader changes.
+    public TestServer availability(Availability promised) {
+        return copyWith(copy -> copy.availability = promised);
     }
 
     /// Says how nodes can be made to use a proxy for each link. Only partitions on the cluster `process` need that.

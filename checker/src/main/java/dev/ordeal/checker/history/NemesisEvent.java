@@ -30,6 +30,11 @@ public sealed interface NemesisEvent {
     record FaultRef(int id, String kind, String fault, String variant, String trigger) {
         public static final int NO_ID = -1;
 
+        /// Whether it kills nodes that are not meant to return.
+        public boolean isForGood() {
+            return kind.equals("kill") && variant.equals("for-good");
+        }
+
         /// Equal exactly for events of the same strike; without a number, kinds are compared.
         public Object strike() {
             return id == NO_ID ? kind : id;

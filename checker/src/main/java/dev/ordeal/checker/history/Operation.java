@@ -32,6 +32,9 @@ public record Operation(
     /// Begins the `f` of the reads of a declared check. No described operation can have such a name.
     public static final String OF_CHECK = "check:";
 
+    /// The error of a transfer that a bank has refused.
+    public static final String NOT_ENOUGH_MONEY = "not enough money";
+
     /// Whether the system refused it because a condition was not met, as when a compare-and-set finds another value.
     public boolean hasMismatch() {
         return "mismatch".equals(error);

@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/// Checks that the cluster answers again, and its nodes agree, within a time after the last fault was lifted.
+/// Checks that the cluster answers again, and its nodes agree, within a time after the last fault was lifted, and that it
+/// [serves during faults][ServiceDuringFaults] if it promises that.
 public final class Progress {
     public static final String NAME = "progress";
 
@@ -70,7 +71,7 @@ public final class Progress {
             }
         }
         details.put("healedNanos", healed);
-        String since = hadFault ? "the last fault was healed" : "the load had ended";
+        String since = describeHealing();
         if (lifted) {
             if (canWorkloadRead()) {
                 answered("read", since);
@@ -85,6 +86,9 @@ public final class Progress {
         Followers followers = new Followers(run, lifted ? healed : end);
         violated.addAll(followers.violated);
         open.addAll(followers.open);
+        // Its evidence comes last, so that a cluster that never recovers keeps the id of that bug.
+        ServiceDuringFaults service = new ServiceDuringFaults(run);
+        violated.addAll(service.violated);
         Compared compared =
                 Compared.of(
                         IntStream.range(0, history.size())
@@ -96,8 +100,28 @@ public final class Progress {
         String answered =
                 "the cluster answered %s after %s%s"
                         .formatted(compared.words(Unit.OPERATION), since, followers.agreement());
-        return followers.review(
-                Finding.of(NAME, violated, open, answered, compared, List.of(), details));
+        return service.review(
+                followers.review(
+                        Finding.of(NAME, violated, open, answered, compared, List.of(), details)));
+    }
+
+    /// Names the moment from which the cluster must answer, and the nodes that were killed for good.
+    private String describeHealing() {
+        if (!hadFault) {
+            return "the load had ended";
+        }
+        Set<String> dead = new TreeSet<>();
+        for (NemesisEvent event : history.nemesis()) {
+            if (event instanceof NemesisEvent.FaultInjected struck && struck.fault().isForGood()) {
+                dead.addAll(struck.nodes());
+            } else if (event instanceof NemesisEvent.FaultLifted lift) {
+                lift.nodes().forEach(dead::remove);
+            }
+        }
+        return dead.isEmpty()
+                ? "the last fault was healed"
+                : "the faults had ended with %s dead for good"
+                        .formatted(String.join(" and ", dead));
     }
 
     /// Transactions can always read, but the user's own operations may include no read.

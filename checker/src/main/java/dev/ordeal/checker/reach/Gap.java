@@ -61,7 +61,10 @@ public sealed interface Gap {
             FAULTS_TOO_SHORT,
 
             /// A system that elects had no failover, however long the fault lasted.
-            NO_FAILOVER
+            NO_FAILOVER,
+
+            /// The other nodes did not serve while one was isolated, although the run has seen a failover at another time.
+            NO_SERVICE
         }
     }
 }

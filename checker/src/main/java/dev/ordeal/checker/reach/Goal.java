@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
 /// @param faults empty if the plan does not come straight from the user's options, as in a search or after shrinking
 /// @param timeoutNanos how long a client waits for an answer
 /// @param needsFinalReads false if the workload has none, or shrinking may have removed them
+/// @param service null if the system promises nothing while a fault is in force, and in the records of earlier releases
 public record Goal(
         List<RequestedFault> faults,
         Answers answers,
         long timeoutNanos,
         boolean needsFinalReads,
-        Probing probing) {
+        Probing probing,
+        @Nullable ServicePromise service) {
     private static final String EVENT = "goal";
 
     /// Which answers would show the damage of a strike.
@@ -48,6 +50,16 @@ public record Goal(
         faults = List.copyOf(faults);
     }
 
+    /// The goal of a system that promises nothing while a fault is in force.
+    public Goal(
+            List<RequestedFault> faults,
+            Answers answers,
+            long timeoutNanos,
+            boolean needsFinalReads,
+            Probing probing) {
+        this(faults, answers, timeoutNanos, needsFinalReads, probing, null);
+    }
+
     public NemesisEvent toEvent(long timeNanos) {
         List<Map<String, Object>> requested = new ArrayList<>();
         for (RequestedFault fault : faults) {
@@ -70,6 +82,9 @@ public record Goal(
         fields.put("needsFinalReads", needsFinalReads);
         if (!probing.mistakes().isEmpty()) {
             fields.put("probing", probing.toFields());
+        }
+        if (service != null) {
+            fields.put("service", service.toFields());
         }
         return new Foreign(timeNanos, EVENT, fields);
     }
@@ -107,6 +122,7 @@ public record Goal(
                                 answers,
                                 timeout.longValue(),
                                 Boolean.TRUE.equals(fields.get("needsFinalReads")),
-                                Probing.read(fields.get("probing"))));
+                                Probing.read(fields.get("probing")),
+                                ServicePromise.read(fields.get("service"))));
     }
 }

@@ -336,10 +336,19 @@ final class Opportunities {
                         .anyMatch(outage ->
                                 outage.didOthersWrite() && (outage.hitsLeader() || !needsLeader));
         if (!didOthersWrite && isolations.stream().anyMatch(Outage::didFailoverTimeOut)) {
-            return Gap.NoOpportunity.Reason.NO_FAILOVER;
+            return mayHaveFixedLeader()
+                    ? Gap.NoOpportunity.Reason.NO_FAILOVER
+                    : Gap.NoOpportunity.Reason.NO_SERVICE;
         }
         return probing.awaitsFailover()
                 ? Gap.NoOpportunity.Reason.PROBE_FAILED
                 : Gap.NoOpportunity.Reason.FAULTS_TOO_SHORT;
+    }
+
+    /// Whether the run has seen no failover, neither in the leaders that the system named nor in the answers to its clients.
+    private boolean mayHaveFixedLeader() {
+        return !Failovers.wereSeenBefore(Long.MAX_VALUE, history)
+                && isolations.stream()
+                        .noneMatch(outage -> outage.hitsLeader() && outage.didOthersWrite());
     }
 }

@@ -86,6 +86,12 @@ public final class Reach {
         this.strikes = records.stream().map(this::judge).toList();
     }
 
+    /// Returns how long a healthy quorum may stay without service during a fault: as long as after healing, and at least as long as a
+    /// slow failover takes.
+    public static long computeStallLimit(long progressNanos) {
+        return Math.max(progressNanos, FAILOVER_NANOS);
+    }
+
     /// Empty if the history has no goal.
     public static Optional<Reach> of(History history) {
         return of(history, Collections.emptyNavigableMap());

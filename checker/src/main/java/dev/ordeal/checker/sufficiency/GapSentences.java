@@ -104,6 +104,11 @@ final class GapSentences {
                             "%s, because there was no failover within %s s"
                                     .formatted(untested, Reach.FAILOVER_NANOS / 1_000_000_000L),
                             "for a fixed leader, add  failover: false");
+            case NO_SERVICE ->
+                    join(
+                            untested
+                                    + ", because the other nodes served no write while one was isolated",
+                            overload == null ? "read their logs" : overload.advice());
             case PROBE_FAILED ->
                     join(
                             untested + explainProbe(lack.mistake()),

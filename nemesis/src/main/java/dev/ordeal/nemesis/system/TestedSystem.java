@@ -129,6 +129,16 @@ public interface TestedSystem {
         return Failover.UNKNOWN;
     }
 
+    /// When a cluster of so many nodes must serve during faults. By default a majority must, if the failover is automatic. If this is
+    /// empty, a majority must in each run in which the leader changes.
+    default Optional<Availability> availability(int nodes) {
+        return switch (failover()) {
+            case AUTOMATIC -> Optional.of(Availability.MAJORITY);
+            case NONE -> Optional.of(Availability.NONE);
+            case UNKNOWN -> Optional.empty();
+        };
+    }
+
     /// The workload of this name, if the system brings it. Its [#claims] then name it too.
     default Optional<OwnLoad> ownLoad(String workload) {
         return Optional.empty();

@@ -123,7 +123,8 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
     private static boolean isHopeless(Gap gap) {
         return hasCause(gap, Obstacle.Cause.UNRESPONSIVE)
                 || (gap instanceof Gap.NoOpportunity lack
-                        && lack.reason() == Gap.NoOpportunity.Reason.NO_FAILOVER);
+                        && (lack.reason() == Gap.NoOpportunity.Reason.NO_FAILOVER
+                                || lack.reason() == Gap.NoOpportunity.Reason.NO_SERVICE));
     }
 
     private static boolean hasCause(Gap gap, Obstacle.Cause cause) {

@@ -3,9 +3,14 @@ package dev.ordeal.workloads.plan;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.checker.reach.RequestedFault;
+import dev.ordeal.checker.reach.ServicePromise;
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Upgrade;
+import dev.ordeal.nemesis.simulated.Conditions;
+import dev.ordeal.nemesis.simulated.SimulatedSystems;
+import dev.ordeal.nemesis.system.Availability;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.ArrayList;
@@ -16,6 +21,8 @@ import java.util.stream.Stream;
 
 /// Derives the [Goal] of a run from its plan.
 public final class Goals {
+    private static final int MIN_REPLICAS = 3;
+
     private Goals() {}
 
     /// The same plan, in whose run each of these entries has to count. A run with an upgrade is not
@@ -76,7 +83,42 @@ public final class Goals {
                 answers(scenario),
                 Math.max(longTimeout, scenario.spec().operationTimeout().toNanos()),
                 !entries.isEmpty() && !workload.finalReads(workload.key(1)).isEmpty(),
-                new ProbePlanner(scenario).toProbing());
+                new ProbePlanner(scenario).toProbing(),
+                findServicePromise(scenario).orElse(null));
+    }
+
+    /// Finds when the system of a plan must serve during faults. It need not if its nodes have different roles, or if the
+    /// simulated network or disks are bad throughout the load.
+    public static Optional<ServicePromise> findServicePromise(Scenario scenario) {
+        RunSpec spec = scenario.spec();
+        List<NodeId> nodes = spec.services().nodes();
+        boolean isSimulated = spec.cluster() == RunSpec.ClusterKind.SIM;
+        if (nodes.size() < MIN_REPLICAS
+                || spec.services().clientNodes().size() < nodes.size()
+                || spec.testsApplication()
+                || !answers(scenario).areNeededAroundStrikes()
+                || (isSimulated && !isCalm(scenario))) {
+            return Optional.empty();
+        }
+        Optional<Availability> declared =
+                KnownSystems.named(spec.system())
+                        .flatMap(system -> system.availability(nodes.size()));
+        Availability availability = declared.orElse(Availability.MAJORITY);
+        return Optional.of(
+                        new ServicePromise(
+                                nodes.stream().map(NodeId::name).toList(),
+                                Math.max(availability.quorum(), nodes.size() / 2 + 1),
+                                availability.coversPartialPartitions(),
+                                availability.coversRemovedNodes(),
+                                declared.isPresent(),
+                                /* hasDirectClients= */ SimulatedSystems.named(spec.system())
+                                        .isPresent()))
+                .filter(promise -> promise.quorum() <= nodes.size());
+    }
+
+    private static boolean isCalm(Scenario scenario) {
+        Conditions conditions = scenario.conditions();
+        return conditions.equals(conditions.calmed()) && scenario.deliveries().isEmpty();
     }
 
     private static Goal.Answers answers(Scenario scenario) {

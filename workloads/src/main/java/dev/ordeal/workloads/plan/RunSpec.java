@@ -9,6 +9,7 @@ import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.data.Durability;
 import dev.ordeal.checker.data.HeldLocks;
 import dev.ordeal.checker.data.StaleReadsCheck;
+import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.simulated.SimulatedSystem;
@@ -108,6 +109,12 @@ public record RunSpec(
         /// one at a time; in virtual time, waiting costs nothing.
         public Duration healing() {
             return this == SIM || isVirtual() ? Duration.ofMinutes(1) : Duration.ofSeconds(30);
+        }
+
+        /// Returns how long a fault must last to show that a healthy majority does not serve. That is longer than the limit, because
+        /// the majority may serve for a moment, and other faults may end late.
+        public long computeStallNanos() {
+            return Reach.computeStallLimit(healing().toNanos()) + Duration.ofSeconds(10).toNanos();
         }
 
         @Override

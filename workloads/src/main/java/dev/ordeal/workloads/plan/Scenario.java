@@ -228,8 +228,12 @@ public record Scenario(
         return withRules(rules.ignoring(checks));
     }
 
-    /// The same scenario, judged by this check alone.
+    /// The same scenario, judged by this check alone. For a lack of progress during a held strike it keeps the others too, because
+    /// no strike is held without a check of the history.
     public Scenario checkingOnly(String check) {
+        if (roleOf(check) == CheckRole.PROGRESS && !rules.probes().heldStrikes().isEmpty()) {
+            return this;
+        }
         return ignoring(
                 spec.checks(rules.judging().claim()).stream()
                         .filter(other -> !other.equals(check))

@@ -305,6 +305,10 @@ final class RaftNode implements SimulatedNode {
             client.accept(data.apply(operation, now()));
         } else if (shortcut != null && takesShortcut(shortcut, operation)) {
             answerAlone(shortcut, operation, client);
+        } else if (variant.flaw() instanceof Hang hang && hangs(hang, operation)) {
+            if (hang.reply() == Hang.Reply.DECLINES) {
+                client.accept(new Completion.Failed("no quorum"));
+            }
         } else if (leads()) {
             lead(operation, client);
         } else if (leader == null || variant.followersRefuse()) {
@@ -321,6 +325,16 @@ final class RaftNode implements SimulatedNode {
                     .filter(peer -> peer.node().equals(leader))
                     .forEach(peer -> peer.call(forwarded, variant.timeoutNanos(), client));
         }
+    }
+
+    /// Whether this node leads, and holds an operation back because it misses a follower.
+    private boolean hangs(Hang hang, Operation operation) {
+        return leads()
+                && hang.affects(operation.reads(), vote.term)
+                && host.peers().stream()
+                        .anyMatch(peer ->
+                                now() - repliedNanos.getOrDefault(peer.node(), 0L)
+                                        > 3 * HEARTBEAT_NANOS);
     }
 
     /// Whether a mutant answers from its own state. A new leader has to commit an entry first.

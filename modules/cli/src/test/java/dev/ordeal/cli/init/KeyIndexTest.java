@@ -37,6 +37,7 @@ final class KeyIndexTest {
     private static final Map<String, String> SECTIONS =
             Map.ofEntries(
                     entry("attach", "attach.md#a-system-that-is-already-running"),
+                    entry("availability", "valid.md#availability-during-faults"),
                     entry(
                             "checks",
                             "checks-without-code.md checks-without-code.md#where-the-rows-come-from checks-without-code.md#checks-that-cannot-fail checks-without-code.md#late-work"),

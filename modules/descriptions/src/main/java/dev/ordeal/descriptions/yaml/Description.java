@@ -4,7 +4,6 @@ import dev.ordeal.descriptions.compose.ComposeService;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.outside.OutsideServices;
-import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.LogInvariant;
@@ -73,7 +72,7 @@ final class Description {
     final List<String> transferLines;
 
     final Promises promises;
-    final Failover failover;
+    final FailoverKeys failoverKeys;
     final RunKeys run;
     final List<ServiceReader.Chore> chores;
     final List<FaultDefinition> faults;
@@ -220,7 +219,7 @@ final class Description {
                                 .filter(invariant -> invariant.rule() == LogInvariant.Rule.LEADS)
                                 .map(LogInvariant::pattern)
                                 .toList();
-        failover = readFailover();
+        failoverKeys = FailoverKeys.read(all, promises);
         checkFormation();
         all.nothingElse();
     }
@@ -250,18 +249,6 @@ final class Description {
                 fault.probe(),
                 fault.undo(),
                 names.isEmpty() ? fault.services() : names);
-    }
-
-    /// Without the key, a system elects if it has terms or votes, or its members can change.
-    private Failover readFailover() {
-        boolean elects =
-                all.has("join")
-                        || all.has("members")
-                        || promises.invariants().stream()
-                                .anyMatch(invariant -> invariant.rule().isAboutElections());
-        return all.flag("failover")
-                .map(declared -> declared ? Failover.AUTOMATIC : Failover.NONE)
-                .orElse(elects ? Failover.AUTOMATIC : Failover.UNKNOWN);
     }
 
     private void checkFormation() {

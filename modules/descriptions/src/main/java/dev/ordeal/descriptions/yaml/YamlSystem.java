@@ -15,6 +15,7 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.Transcript;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.outside.OutsideServices;
+import dev.ordeal.nemesis.system.Availability;
 import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.ClientSessions;
@@ -630,6 +631,11 @@ class YamlSystem extends DescribedSystem
 
     @Override
     public Failover failover() {
-        return description.failover;
+        return description.failoverKeys.failover();
+    }
+
+    @Override
+    public Optional<Availability> availability(int nodes) {
+        return description.failoverKeys.availability();
     }
 }

@@ -370,6 +370,7 @@ final class GuidedPlans implements PlanSource {
                 index < Math.max(planner.firstDrawnTry(), unknownTries)
                                 || planner.surveys.find(index).isPresent()
                                 || planner.probed.includes(index)
+                                || planner.testsMajority(index)
                                 || seen.behaviours().isEmpty()
                                 || seen.result() != ExitCode.VALID
                         ? null

@@ -63,6 +63,7 @@ final class Planner {
     final StateSizes sizes;
     final CatchUpPlanner catchUp;
     final ProbedTries probed;
+    private final MajorityTries majorities;
 
     /// After [#learnFinding], it may lack the faults that restart a node.
     private Space space;
@@ -80,6 +81,7 @@ final class Planner {
         sizes = new StateSizes(space, swarm);
         catchUp = new CatchUpPlanner(space, swarm, sizes, events);
         probed = new ProbedTries(swarm);
+        majorities = new MajorityTries(swarm);
         crashesFirstStart = Tolerance.bearsCrashInFirstStart(space.system());
         experiments =
                 new ExperimentList(
@@ -132,6 +134,14 @@ final class Planner {
                 && catchUp.plans(index, space, rounds.isStartExpensive());
     }
 
+    /// Whether this try of the current generation takes nodes away until the others serve.
+    boolean testsMajority(int index) {
+        return application == null
+                && !isSurvey(index)
+                && !probed.includes(index)
+                && majorities.plans(index, space, surveys);
+    }
+
     /// Assigns the surveys among the next tries, and returns where their generation ends: at `end`, or after a survey.
     int assignSurveys(int first, int end) {
         if (surveys.assignIfRequired(first)) {
@@ -151,6 +161,7 @@ final class Planner {
                         index ->
                                 sizes.findTrial(index).isEmpty()
                                         && !probed.includes(index)
+                                        && !testsMajority(index)
                                         && !makesNodeCatchUp(index));
     }
 
@@ -266,6 +277,11 @@ final class Planner {
         }
         if (makesNodeCatchUp(index)) {
             return slack.addDrawn(drawCatchUp(rng), electionNanos, rng);
+        }
+        if (testsMajority(index)) {
+            return slack.addIfAllowed(
+                    majorities.draw(space, surveys.firstNodeCount(), electionNanos, rng),
+                    electionNanos);
         }
         int nodes = surveys.drawNodes(index);
         if (rounds.plans(index - firstDrawnTry())) {

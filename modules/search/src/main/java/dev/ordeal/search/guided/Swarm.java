@@ -70,6 +70,15 @@ final class Swarm {
                 spec.time().toNanos());
     }
 
+    /// As [#calm], but with drawn settings, another seed, and the user's timeout.
+    Candidate drawCalm(int nodes, long lengthNanos, long rate, int keys, Rng rng) {
+        Size size = new Size(nodes, 10 * nodes, rate, keys, lengthNanos, base.timeout().toNanos());
+        RunSpec spec = spec(size, rng.seed(), drawnOptions(rng));
+        return new Candidate(
+                scenario(spec, OperationMix.CHANGES, Timing.CALM.compilingInForeground()),
+                spec.time().toNanos());
+    }
+
     /// Plans a short load without faults as `ordeal run` would, with its timeout.
     Scenario planPlainRun(int nodes, long seed) {
         RunSpec drawn =

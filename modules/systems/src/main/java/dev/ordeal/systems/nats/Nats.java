@@ -2,6 +2,7 @@ package dev.ordeal.systems.nats;
 
 import dev.ordeal.descriptions.DescribedSystem;
 import dev.ordeal.nemesis.client.Client;
+import dev.ordeal.nemesis.system.Availability;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.Explorable;
@@ -123,5 +124,11 @@ public final class Nats extends DescribedSystem
     @Override
     public Failover failover() {
         return Failover.AUTOMATIC;
+    }
+
+    /// In a large cluster, all nodes that are away may be replicas of the stream.
+    @Override
+    public Optional<Availability> availability(int nodes) {
+        return Optional.of(Availability.ofQuorum(nodes - MAX_REPLICAS / 2));
     }
 }

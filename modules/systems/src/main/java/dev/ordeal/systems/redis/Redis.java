@@ -5,6 +5,7 @@ import dev.ordeal.descriptions.fetch.DebianImage;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.system.Availability;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Downloaded;
@@ -47,6 +48,12 @@ public final class Redis extends DescribedSystem
                 "the primary alone acknowledges a write; Redis documents that a new primary may lack it");
         readyIsAnAnswer = true;
         claims = Claims.linearizable("register", "set", "queue", "ids", "counter");
+    }
+
+    /// Sentinels refuse to promote a replica that was disconnected for long, so a majority may rightly stay without a primary.
+    @Override
+    public Optional<Availability> availability(int nodeCount) {
+        return Optional.of(Availability.NONE);
     }
 
     @Override

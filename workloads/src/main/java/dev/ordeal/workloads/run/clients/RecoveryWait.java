@@ -98,6 +98,11 @@ public final class RecoveryWait {
         return delayedNanos;
     }
 
+    /// Whether the strikes wait for a probe at the moment.
+    public boolean isDelayed() {
+        return delays > 0;
+    }
+
     /// Complete unless an answer is overdue, the cluster is resting after one, or a probe delays the strikes.
     public CompletableFuture<Void> recovered() {
         return delays == 0 ? recovered : CompletableFuture.allOf(recovered, undelayed);

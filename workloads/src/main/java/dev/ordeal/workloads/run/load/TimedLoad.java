@@ -91,7 +91,11 @@ final class TimedLoad implements Load {
             return !timetable.stop().loadOver().isDone() && !timetable.faultsLifted().isDone();
         }
         long lateNanos = timetable.exceededNanos() - traffic.recoveryWait().delayedNanos();
-        if (lateNanos < MAX_LATENESS_NANOS && areStrikesLate()) {
+        // The time of a probe is only deducted when it is over, and it may wait for a majority that
+        // does not serve.
+        long ofProbeNanos =
+                traffic.recoveryWait().isDelayed() ? spec.cluster().computeStallNanos() : 0;
+        if (lateNanos < MAX_LATENESS_NANOS + ofProbeNanos && areStrikesLate()) {
             return true;
         }
         if (overtime == null || !overtime.isNeeded()) {

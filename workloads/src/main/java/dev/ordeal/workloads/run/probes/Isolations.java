@@ -44,6 +44,9 @@ final class Isolations {
     private final boolean knowsLeader;
     final VictimChoice choice;
 
+    /// How long the other nodes must stay without service for a violation of `progress`.
+    private final long stallNanos;
+
     /// The longest time for which the other nodes have left a change unacknowledged during a held strike.
     private long failoverNanos;
 
@@ -69,6 +72,7 @@ final class Isolations {
         this.disruptions = new Disruptions(spec.services().nodes());
         this.failover = planner.failover();
         this.knowsLeader = planner.knowsLeader();
+        this.stallNanos = spec.cluster().computeStallNanos();
         this.choice =
                 new VictimChoice(spec, disruptions, calls, knowsLeader, failover == Failover.NONE);
     }
@@ -249,8 +253,17 @@ final class Isolations {
         private CompletableFuture<Void> awaitAnswers(IsolationProbe running) {
             boolean elects = failover == Failover.AUTOMATIC;
             long boundNanos = elects ? Reach.FAILOVER_NANOS : Reach.UNDECLARED_FAILOVER_NANOS;
-            return CompletableFuture.anyOf(
-                            othersServed, load.waitUntil(inForceNanos + boundNanos + MARGIN_NANOS))
+            // No further strike begins from now on, so `progress` gets a stretch without other
+            // faults.
+            long stalledNanos = load.nanos() + stallNanos;
+            CompletableFuture<Void> givenUp =
+                    time.waitUntil(inForceNanos + boundNanos + MARGIN_NANOS)
+                            .thenCompose(late ->
+                                    recorder.isServicePromised()
+                                                    && !running.canDoWithoutOtherChanges()
+                                            ? time.waitUntil(stalledNanos)
+                                            : completedFuture(null));
+            return CompletableFuture.anyOf(othersServed, givenUp)
                     .thenCompose(either -> {
                         if (running.canDoWithoutOtherChanges()) {
                             othersServed.complete(null);

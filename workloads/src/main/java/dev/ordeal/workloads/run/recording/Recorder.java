@@ -11,6 +11,7 @@ import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.reach.Goal;
+import dev.ordeal.checker.reach.ServicePromise;
 import dev.ordeal.checker.reach.StrikeImpact;
 import dev.ordeal.checker.reach.StrikeStart;
 import dev.ordeal.nemesis.Delivery;
@@ -59,6 +60,10 @@ public final class Recorder {
     public final LeaseProbe leaseProbe = new LeaseProbe();
 
     private final Set<Integer> hinderingStrikes = new HashSet<>();
+
+    /// The nodes that the system has named as its leader.
+    private final Set<String> leaders = new HashSet<>();
+
     private final HistoryLog history;
     private final Scheduler scheduler;
     private long originNanos;
@@ -198,6 +203,7 @@ public final class Recorder {
         wasDisturbed |= event instanceof NemesisEvent.NodeFailed;
         if (event instanceof NemesisEvent.LeaderSeen seen) {
             leader = seen.leader();
+            Optional.ofNullable(leader).ifPresent(leaders::add);
         }
         outline(it -> it.nemesis(event));
         log(
@@ -300,7 +306,12 @@ public final class Recorder {
                         it.ok(now, process, f, key, seen, version);
                 // A mismatch is an observation, which the model of a bank has no place for.
                 case Completion.Refused refused when f.equals(Operation.TRANSFER) ->
-                        it.fail(now, process, f, key, "not enough money");
+                        it.fail(
+                                now,
+                                process,
+                                f,
+                                key,
+                                dev.ordeal.checker.history.Operation.NOT_ENOUGH_MONEY);
                 case Completion.Refused(long version) -> it.mismatch(now, process, f, key, version);
                 case Completion.Failed(var why) -> it.fail(now, process, f, key, why);
                 case Completion.Unknown(var why) -> it.info(now, process, f, key, why);
@@ -346,6 +357,14 @@ public final class Recorder {
         annotate(
                 new StrikeStart(strike.id(), named == null ? null : named.name(), hitsLeader)
                         ::toEvent);
+    }
+
+    /// Whether the system has promised to serve while a node is away, as far as the run has shown yet.
+    public boolean isServicePromised() {
+        ServicePromise promise = goal == null ? null : goal.service();
+        return promise != null
+                && promise.canSpareNode()
+                && (promise.isDeclared() || leaders.size() > 1);
     }
 
     /// The node that led when the latest strike began; empty if none is known to have led.

@@ -308,7 +308,7 @@ public record Timeline(
                     evidence.add(it.evidence());
                 }
                 case NemesisEvent.FaultLifted it -> {
-                    to = it.timeNanos();
+                    to = fault.isForGood() && it.nodes().isEmpty() ? end : it.timeNanos();
                     nodes.addAll(it.nodes());
                 }
                 case NemesisEvent.LiftProbed it -> {

@@ -1,0 +1,217 @@
+package dev.ordeal.checker.progress;
+
+import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.events.Overload;
+import dev.ordeal.checker.events.UnprobedLoad;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.reach.Failovers;
+import dev.ordeal.checker.reach.Goal;
+import dev.ordeal.checker.reach.Reach;
+import dev.ordeal.checker.reach.ServicePromise;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/// The part of progress that concerns the load: a healthy and connected [Quorum] serves the clients that ask it, also while the other
+/// nodes are away.
+///
+/// It divides the load into *stretches* in which no [Disturbance] begins or ends, and looks for a [Stall] in each long one.
+final class ServiceDuringFaults {
+    /// These may rightly wait for another client, for any length of time.
+    private static final Set<String> BLOCKING = Set.of("acquire", "dequeue", "watch");
+
+    /// All nodes are taken to know of a change of the members after this time without a fault, if it has an acknowledged write.
+    private static final long MEMBERS_KNOWN_NANOS = 1_000_000_000L;
+
+    private static final int MAX_EVIDENCE = 3;
+
+    private record Stretch(long fromNanos, long toNanos) {
+        long lengthNanos() {
+            return toNanos - fromNanos;
+        }
+    }
+
+    /// Transactions that only read are a kind of their own.
+    private record OperationKind(String f, boolean onlyReads) {}
+
+    final List<Evidence> violated = new ArrayList<>();
+
+    /// The stalls that need not be the system's fault.
+    private final List<String> doubts = new ArrayList<>();
+
+    private final RunRecord run;
+    private final History history;
+    private final long limitNanos;
+
+    ServiceDuringFaults(RunRecord run) {
+        this.run = run;
+        this.history = run.history();
+        this.limitNanos = Reach.computeStallLimit(run.expectations().progressNanos());
+        // A test with its own clients may also have faults of its own, which the history lacks.
+        if (history.endNanos() > limitNanos && !UnprobedLoad.isIn(history)) {
+            Goal.in(history).ifPresent(this::check);
+        }
+    }
+
+    /// Makes a valid finding undecided if it is unknown who is to blame for a stall.
+    Finding review(Finding finding) {
+        return doubts.isEmpty() ? finding : finding.withDoubt(doubts.getFirst());
+    }
+
+    private void check(Goal goal) {
+        ServicePromise promise = goal.service();
+        if (promise == null) {
+            return;
+        }
+        Disturbances disturbances = new Disturbances(history);
+        if (!promise.isDeclared()
+                && !Failovers.wereSeenBefore(disturbances.firstLastingFaultNanos, history)) {
+            return;
+        }
+        List<Stretch> stretches = divideLoad(disturbances);
+        for (Stretch stretch : stretches) {
+            if (stretch.lengthNanos() > limitNanos
+                    && areMembersKnown(stretch, stretches, disturbances)) {
+                Quorum.find(promise, disturbances.listInForceAt(stretch.fromNanos()))
+                        .flatMap(quorum -> findStall(stretch, quorum, goal))
+                        .ifPresent(stall -> judge(stall, promise));
+            }
+        }
+    }
+
+    private List<Stretch> divideLoad(Disturbances disturbances) {
+        long endNanos = Math.min(history.enteredNanos(RunPhase.HEAL), history.endNanos());
+        long fromNanos = Math.min(history.enteredNanos(RunPhase.LOAD), endNanos);
+        NavigableSet<Long> changes = disturbances.listChanges();
+        changes.add(endNanos);
+        List<Stretch> stretches = new ArrayList<>();
+        for (long toNanos : changes.subSet(fromNanos, false, endNanos, true)) {
+            stretches.add(new Stretch(fromNanos, toNanos));
+            fromNanos = toNanos;
+        }
+        return stretches;
+    }
+
+    /// Whether the latest change of the members before a stretch had the time to reach all nodes. A node that has an old list of
+    /// members may rightly need a node that is away.
+    private boolean areMembersKnown(
+            Stretch stretch, List<Stretch> stretches, Disturbances disturbances) {
+        Long restoredNanos = disturbances.membersRestoredNanos.floor(stretch.fromNanos());
+        return restoredNanos == null
+                || stretches.stream()
+                        .filter(calm ->
+                                calm.fromNanos() >= restoredNanos
+                                        && calm.toNanos() <= stretch.toNanos())
+                        .filter(calm -> calm.lengthNanos() >= MEMBERS_KNOWN_NANOS)
+                        .filter(calm -> disturbances.listInForceAt(calm.fromNanos()).isEmpty())
+                        .anyMatch(calm -> calm.equals(stretch) || hasAcknowledgedWrite(calm));
+    }
+
+    private boolean hasAcknowledgedWrite(Stretch stretch) {
+        return selectOperations(stretch)
+                .anyMatch(i ->
+                        history.outcome(i) == Outcome.OK
+                                && !history.onlyReads(i)
+                                && history.returnedNanos(i) <= stretch.toNanos());
+    }
+
+    private IntStream selectOperations(Stretch stretch) {
+        return IntStream.range(0, history.size())
+                .filter(i ->
+                        history.invokedNanos(i) >= stretch.fromNanos()
+                                && history.invokedNanos(i) < stretch.toNanos())
+                .filter(i -> !history.f(i).startsWith(Operation.OF_CHECK));
+    }
+
+    /// Finds the longest stall of a stretch, if one exceeds the limit.
+    private Optional<Stall> findStall(Stretch stretch, Quorum quorum, Goal goal) {
+        return listFailureStreaks(stretch, quorum).stream()
+                .map(failures -> new Stall(run, quorum, failures))
+                .filter(Stall::hasAskedEveryNode)
+                .filter(stall -> isServedOtherwise(stall, goal))
+                .max(Comparator.comparingInt(stall -> stall.failures().size()));
+    }
+
+    /// Lists the streaks of failures of one kind that exceed the limit. Any successful read ends those of reads, and any successful
+    /// change those of changes, at whichever node, because a client may have moved on to another. A refused condition may have been
+    /// decided locally, so it ends only the streak of its own kind.
+    private List<List<Integer>> listFailureStreaks(Stretch stretch, Quorum quorum) {
+        List<List<Integer>> streaks = new ArrayList<>();
+        Map<OperationKind, List<Integer>> open = new LinkedHashMap<>();
+        for (int i : selectOperations(stretch).toArray()) {
+            OperationKind kind = new OperationKind(history.f(i), history.onlyReads(i));
+            if (history.outcome(i) == Outcome.OK) {
+                open.keySet().removeIf(other -> other.onlyReads() == kind.onlyReads());
+            } else if (isRefusedCondition(i)) {
+                open.remove(kind);
+            } else if (!BLOCKING.contains(kind.f())
+                    && quorum.reachable().contains(String.valueOf(history.node(i)))) {
+                List<Integer> streak = open.computeIfAbsent(kind, first -> new ArrayList<>());
+                boolean wasTooLong = exceedsLimit(streak);
+                streak.add(i);
+                if (!wasTooLong && exceedsLimit(streak)) {
+                    streaks.add(streak);
+                }
+            }
+        }
+        return streaks;
+    }
+
+    private boolean exceedsLimit(List<Integer> streak) {
+        return !streak.isEmpty()
+                && history.invokedNanos(streak.getLast()) - history.invokedNanos(streak.getFirst())
+                        > limitNanos;
+    }
+
+    private boolean isRefusedCondition(int operation) {
+        return OperationProgress.isAnswered(history, history.operation(operation))
+                || Operation.NOT_ENOUGH_MONEY.equals(history.error(operation));
+    }
+
+    /// Whether the system served this kind of operation before the stall. A user's own operation must also work again afterwards,
+    /// because it may rightly be declined for good, for example when something is sold out.
+    private boolean isServedOtherwise(Stall stall, Goal goal) {
+        String f = history.f(stall.failures().getFirst());
+        return hasServed(f, new Stretch(Long.MIN_VALUE, stall.fromNanos()))
+                && (goal.answers() == Goal.Answers.READS_AND_WRITES
+                        || hasServed(f, new Stretch(stall.toNanos(), Long.MAX_VALUE)));
+    }
+
+    private boolean hasServed(String f, Stretch stretch) {
+        return selectOperations(stretch)
+                .anyMatch(i -> history.f(i).equals(f) && history.outcome(i) == Outcome.OK);
+    }
+
+    private void judge(Stall stall, ServicePromise promise) {
+        Optional<Overload> overload = Overload.in(history);
+        if (overload.isPresent()) {
+            doubts.add(stall.describe() + "; " + overload.get().advice());
+        } else if (mayBeDueToClients(stall, promise)) {
+            doubts.add(
+                    stall.describe()
+                            + ". Either these nodes are stuck, or the client library is: read their logs");
+        } else if (violated.size() < MAX_EVIDENCE) {
+            violated.add(stall.toEvidence());
+        }
+    }
+
+    /// Whether a client library may have kept waiting for a node that was away. Ordeal's own HTTP client, which records statuses, never does.
+    private boolean mayBeDueToClients(Stall stall, ServicePromise promise) {
+        return !promise.hasDirectClients()
+                && !stall.hasReachedEveryNode()
+                && !stall.hadNoLeader()
+                && IntStream.range(0, history.size())
+                        .allMatch(i -> history.responses(i).status() == 0);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.ordeal.search.guided;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.search.Rng;
+import dev.ordeal.search.Specs;
+import dev.ordeal.search.Tolerance;
+import dev.ordeal.search.strategy.Window;
+import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.RunRules;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class MajorityTriesTest {
+    private static Space newSpace(String system, Set<Space.Part> fixed) {
+        RunSpec spec = Specs.ofRegisters(system, 3);
+        return new Space(
+                spec.with(Tolerance.faults(spec)), RunRules.DEFAULT, fixed, null, null, null);
+    }
+
+    @Test
+    void onlyASystemThatPromisesServiceGetsThem() {
+        assertThat(new Planner(newSpace("etcd", Set.of())).testsMajority(11)).isTrue();
+        assertThat(new Planner(newSpace("etcd", Set.of(Space.Part.TIME))).testsMajority(11))
+                .isFalse();
+        assertThat(new Planner(newSpace("redis", Set.of())).testsMajority(11)).isFalse();
+    }
+
+    @Test
+    void eachAbsenceMayOutlastTheLimitAndFollowsAnotherFault() {
+        Space space = newSpace("etcd", Set.of());
+        MajorityTries tries = new MajorityTries(new Swarm(space));
+
+        List<Scenario> plans =
+                IntStream.range(0, 10)
+                        .mapToObj(index ->
+                                tries.draw(space, 3, Window.SECOND, Rng.of(1, index)).scenario())
+                        .toList();
+
+        assertThat(plans)
+                .allMatch(Scenario::endsFaultsAtFailover)
+                .allMatch(plan -> PlanJson.read(PlanJson.write(plan)).equals(plan));
+        assertThat(plans.stream().flatMap(plan -> plan.strikes().stream()))
+                .filteredOn(strike -> strike.durationNanos() > 60 * Window.SECOND)
+                .hasSize(50)
+                .extracting(Strike::fault)
+                .extracting(fault -> fault.text())
+                .contains("kill leader", "partition one")
+                .doesNotContain("kill all", "partition one-way");
+    }
+}
