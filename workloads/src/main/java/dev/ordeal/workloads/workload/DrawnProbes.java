@@ -75,7 +75,7 @@ final class DrawnProbes implements Mistakes.Named {
     }
 
     /// Draws one operation of each kind on a key, the reads first. The clients that only read send the workload's own read.
-    List<Operation> drawEachKind(String key, Supplier<String> fresh) {
+    private List<Operation> drawEachKind(String key, Supplier<String> fresh) {
         return Stream.of(
                         workload.read(key).filter(read -> !isDrawn(read.f())).stream(),
                         reads.stream().map(f -> draw(f, key, fresh)),
@@ -84,11 +84,14 @@ final class DrawnProbes implements Mistakes.Named {
                 .toList();
     }
 
-    /// Draws the requests for an isolated node. The kind of the others' change comes last, because a leader may answer the later
-    /// requests as if it were committed, and so no longer from its old state.
-    private List<Operation> drawRequests(Operation change, String key, Supplier<String> fresh) {
+    /// Draws each kind of operation, to see whether a node has a change of this key. One that overwrites the key hides that from the
+    /// later ones, so those without an argument come first, and the kind of the change comes last.
+    List<Operation> drawRequests(Operation change, String key, Supplier<String> fresh) {
         return drawEachKind(key, fresh).stream()
-                .sorted(Comparator.comparing(request -> request.f().equals(change.f())))
+                .sorted(
+                        Comparator.comparing((Operation request) -> request.f().equals(change.f()))
+                                .thenComparing(
+                                        request -> !request.reads() && request.argument() != null))
                 .toList();
     }
 

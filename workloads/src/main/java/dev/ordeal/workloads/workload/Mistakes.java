@@ -79,16 +79,16 @@ public final class Mistakes {
                 () -> Integer.toString(numbers.incrementAndGet()));
     }
 
-    /// Plans the operations that show the state of a key after healing. There are none if only the final reads may do that: a
+    /// Plans the operations that show after healing whether a change of a key has survived. There are none if only the final reads may do that: a
     /// dequeue without an answer would excuse a loss.
     public static List<Operation> planReadBack(
-            Workload workload, String key, Supplier<String> fresh) {
+            Workload workload, Operation change, String key, Supplier<String> fresh) {
         Optional<Operation> read = workload.read(key);
         if (read.filter(Operation::reads).isPresent()) {
             return List.of(read.get());
         }
         if (!isBuiltIn(workload)) {
-            return new DrawnProbes(workload).drawEachKind(key, fresh);
+            return new DrawnProbes(workload).drawRequests(change, key, fresh);
         }
         return read.isPresent() ? List.of() : List.of(workload.change(key, fresh.get()));
     }

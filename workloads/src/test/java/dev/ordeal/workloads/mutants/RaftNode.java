@@ -77,6 +77,9 @@ final class RaftNode implements SimulatedNode {
     private long heardNanos;
     private long dueNanos;
 
+    /// A leader continues the time of the last entry, because the monotonic clocks of two machines cannot be compared.
+    private long logTimeOffset;
+
     RaftNode(Host host, MutantStore.Variant variant, List<Object> records) throws IOException {
         this.host = host;
         this.variant = variant;
@@ -191,7 +194,8 @@ final class RaftNode implements SimulatedNode {
             matched.clear();
             host.peers().forEach(peer -> next.put(peer.node(), log.size()));
             dueNanos = now() + HEARTBEAT_NANOS;
-            propose(new Entry(vote.term, null, now(), null));
+            logTimeOffset = (log.isEmpty() ? 0 : log.getLast().nanos) - now();
+            propose(new Entry(vote.term, null, now() + logTimeOffset, null));
         }
     }
 
@@ -356,7 +360,7 @@ final class RaftNode implements SimulatedNode {
                 new Entry(
                         vote.term,
                         operation,
-                        now(),
+                        now() + logTimeOffset,
                         readsEarly ? data.copy().apply(operation, now()) : null);
         propose(entry);
         waiting.put(log.size(), new Waiting(entry, client));

@@ -11,7 +11,10 @@ import dev.ordeal.workloads.run.clients.RecoveryWait;
 import dev.ordeal.workloads.run.control.LoadTime;
 import dev.ordeal.workloads.run.recording.Recorder;
 import dev.ordeal.workloads.workload.Mistakes;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
@@ -139,13 +142,18 @@ final class ProbeTurns {
             calls.keys.borrowed.pauseLoad(false);
             changes.forEach(calls.keys::requireFinalRead);
             LongPredicate isOver = newRecoveryLimit();
-            List<String> keys =
-                    changes.stream()
-                            .flatMap(change -> calls.workload.keys(change).stream())
-                            .distinct()
-                            .toList();
+            Map<String, Operation> lastByKey = new LinkedHashMap<>();
+            for (Operation change : changes) {
+                calls.workload.keys(change).forEach(key -> lastByKey.put(key, change));
+            }
             CompletableFuture<Void> recovered =
-                    ProbeCalls.allInTurn(keys, key -> readBack(key, isOver))
+                    ProbeCalls.allInTurn(
+                                    List.copyOf(lastByKey.keySet()),
+                                    key ->
+                                            readBack(
+                                                    key,
+                                                    Objects.requireNonNull(lastByKey.get(key)),
+                                                    isOver))
                             .thenCompose(read -> {
                                 calls.keys.borrowed.release();
                                 prepareFreshKeys(isOver);
@@ -159,14 +167,15 @@ final class ProbeTurns {
         }
 
         /// Reads a key at one node after the other, and completes with whether one answered in time.
-        private CompletableFuture<Boolean> readBack(String key, LongPredicate isOver) {
+        private CompletableFuture<Boolean> readBack(
+                String key, Operation change, LongPredicate isOver) {
             return calls.tryNodes(
                             isOver,
                             node ->
                                     calls.sendInTurn(
                                             node,
                                             Mistakes.planReadBack(
-                                                    calls.workload, key, calls::takeValue)))
+                                                    calls.workload, change, key, calls::takeValue)))
                     .thenApply(isAnswered -> {
                         if (isAnswered) {
                             calls.keys.noteReadBack(key);
