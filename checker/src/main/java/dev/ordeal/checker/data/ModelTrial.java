@@ -285,7 +285,8 @@ final class ModelTrial<S> {
         return tryReplacing(place, replacements).orElse(true);
     }
 
-    /// Whether the model rejects an invented call. If it throws, it may only be unable to read the call.
+    /// Whether the model rejects the history with this falsified call in place of the real one. An exception of the model is no rejection,
+    /// because the model might just be unable to parse the invented value.
     private boolean isRejected(Place place, Call replacement) {
         return tryReplacing(place, replacement).orElse(false);
     }

@@ -165,7 +165,7 @@ final class Beam implements Resumable {
     private void advance() {
         hints.updateWeights();
         int now = layer.getFirst().deadline;
-        probeUsedChanges(layer.getFirst());
+        noteEarlyChanges(layer.getFirst());
         Map<Long, Prefix> children = new HashMap<>();
         for (Prefix parent : layer) {
             addChildren(parent, now, children);
@@ -347,8 +347,9 @@ final class Beam implements Resumable {
         }
     }
 
-    /// Tries the recent changes of a prefix once more at its end. If an operation fits only then, that change came too early.
-    private void probeUsedChanges(Prefix prefix) {
+    /// Applies each of the last changes of a prefix again to its final state, and notes in the hints which waiting operations would then
+    /// fit. Such a change was ordered too early, and the next attempt delays it.
+    private void noteEarlyChanges(Prefix prefix) {
         Trail trail = Objects.requireNonNull(prefix.trail);
         for (int back = 0; trail.previous != null && back < 2 * lanes.count(); back++) {
             int change = trail.operations[0];

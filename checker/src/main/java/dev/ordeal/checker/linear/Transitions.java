@@ -98,7 +98,7 @@ final class Transitions<S> {
         return readOnly.get(kind);
     }
 
-    /// Whether no call of this kind's family has changed a state so far. That is only a guess.
+    /// Guesses whether this kind of call only reads, because no call with the same operation and outcome has changed a state so far.
     boolean seemsReadOnly(int kind) {
         return !changing.get(calls.family(kind));
     }

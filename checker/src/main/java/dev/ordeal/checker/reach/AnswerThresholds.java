@@ -33,7 +33,8 @@ public final class AnswerThresholds {
 
     private AnswerThresholds() {}
 
-    /// Whether so few calls were answered that they are no test: not many, and less than a tenth.
+    /// Whether too few calls were answered to test the system: fewer than [#MANY_ANSWERS], and fewer than a tenth of the calls. The number
+    /// of missed calls may be an estimate.
     public static boolean areTooFew(int answered, double missed) {
         return answered < MANY_ANSWERS && missed > (double) MISSES_PER_ANSWER * answered;
     }

@@ -128,8 +128,9 @@ final class Opportunities {
                 <= outage.beganNanos();
     }
 
-    /// Whether a call has met a node that may be wrong about its state: the old leader, or a follower that can have missed its leader.
-    private boolean meetsLoneNode(Call call, Outage outage) {
+    /// Whether a call counts at an isolated node: at any time if that is the old leader or is paused, but at a follower only once it has
+    /// been cut off for at least an election timeout.
+    private boolean isLateEnoughToCount(Call call, Outage outage) {
         return call.node().equals(outage.leader())
                 || outage.isPause()
                 || call.fromNanos() - outage.inForceNanos() >= leaderMissedNanos;
@@ -147,13 +148,13 @@ final class Opportunities {
         Outage outage = latest.getValue();
         if (call.fromNanos() >= outage.endedNanos()
                 || !hasAnsweredBefore(call, outage)
-                || !outage.hasLeftToNode(call, key.completedNanos(place))) {
+                || !outage.wasDecidedInIsolation(call, key.completedNanos(place))) {
             return;
         }
         boolean isRead = during.readsNewerChange(place, outage);
         if (isBypassed(key, place, outage)) {
             hasBypassedNode |= (isRead || key.changes(place)) && outage.outlasts(call.toNanos());
-        } else if (givesOpportunities(outage) && meetsLoneNode(call, outage)) {
+        } else if (givesOpportunities(outage) && isLateEnoughToCount(call, outage)) {
             if (isRead) {
                 addRead(call, outage);
             } else if (during.isCheckedChangeAtCutNode(place, outage)) {
@@ -193,9 +194,10 @@ final class Opportunities {
         List<Call> requests =
                 calls
                         .between(outage.inForceNanos(), outage.endedNanos())
-                        .listWithCompletion(outage::hasLeftToNode)
+                        .listWithCompletion(outage::wasDecidedInIsolation)
                         .stream()
-                        .filter(call -> outage.hits(call.node()) && meetsLoneNode(call, outage))
+                        .filter(call ->
+                                outage.hits(call.node()) && isLateEnoughToCount(call, outage))
                         .toList();
         // One kind may need no other node, but not all of them.
         if (!outage.isPause() && requests.stream().allMatch(Call::isServed)) {

@@ -29,12 +29,12 @@ record Outage(
         return nanos <= probedNanos || nanos + Reach.MIN_ISOLATION_NANOS < endedNanos;
     }
 
-    /// Whether the isolated node had to decide on a request without the others, and has done so or outlasted its client. A paused node
-    /// decides when it resumes, so the request must still be open then. In a record that [has no finished
-    /// probes][Probing#needsFinishedProbes], half a second of silence is an answer.
+    /// Whether a request ended while its node was still cut off, with an answer or with the client's timeout. A paused node only answers
+    /// when it resumes, so there the request must still be open at that time. In a record that [has no finished
+    /// probes][Probing#needsFinishedProbes], half a second of silence counts as an answer.
     ///
     /// @param completedNanos when the client had an answer or gave up
-    boolean hasLeftToNode(Call call, long completedNanos) {
+    boolean wasDecidedInIsolation(Call call, long completedNanos) {
         if (isPause()) {
             return call.toNanos() + Reach.MIN_ISOLATION_NANOS / 10 > endedNanos;
         }

@@ -27,7 +27,7 @@ public record Availability(
         return new Availability(quorum, true, coversRemovedNodes);
     }
 
-    /// Extends the promise to the time in which a removed node keeps running.
+    /// Returns the same promise of availability, which then also holds while a node that was removed from the members keeps running.
     public Availability besideRemovedNodes() {
         return new Availability(quorum, coversPartialPartitions, true);
     }

@@ -80,8 +80,9 @@ final class CheckedMistakes {
                                 disruptions.canCause(crash, Disruptions.Role.LEADER, fault));
     }
 
-    /// Finds those of the mistakes that the checks may not notice. A model notices all. The rules `each` and `total` notice the loss of
-    /// the operations that they name. A second grant of a lock shows only while its first holder's lease lasts.
+    /// Finds those of the [classes of bugs][Mistake] that the run probes although its checks may not detect them. A model detects all. The
+    /// rules `each` and `total` detect the loss of the operations that they name. A second grant of a lock shows only while the first
+    /// holder's lease lasts.
     static List<Mistake> findUnjudged(Scenario scenario, List<Mistake> mistakes) {
         RunSpec spec = scenario.spec();
         if (spec.workload() instanceof Lock) {

@@ -99,8 +99,8 @@ final class DrawnProbes implements Mistakes.Named {
         return reads.contains(f) || changes.contains(f);
     }
 
-    /// Draws each kind of change in turn, beginning with this one, so that it is due again afterwards. Of two that undo each other,
-    /// such as `acquire` and `release`, either then succeeds.
+    /// Draws one operation of each kind of change, in a rotation that starts with the kind `f`. It prepares a key for another `f`: after
+    /// `acquire, release` an `acquire` can succeed, and after `release, acquire` a `release` can.
     private List<Operation> drawCycleFrom(String f, String key, Supplier<String> fresh) {
         List<String> cycle = new ArrayList<>(changes);
         Collections.rotate(cycle, -cycle.indexOf(f));

@@ -7,8 +7,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// The operations with which a probe tests one node during a strike: each kind that the workload has, with the arguments for which a
-/// node on its own answers wrongly. Each case has its own key, so that none hides another.
+/// The operations with which a probe tests one node during a strike. They cover each kind of operation of the workload, with arguments
+/// that expose a node which answers without a majority. Each case has its own key, so that one case cannot hide the result of another.
 ///
 /// @param staleCases test whether the node answers from a state that the other nodes have left behind
 /// @param changeCases test whether it acknowledges a change that a failover or a crash then loses

@@ -53,7 +53,8 @@ record ReturningBugs(Violations violations, Suite suite) {
                 bug.worseSymptoms().map(Trail.Symptom::signature));
     }
 
-    /// Runs the smallest plan of a bug on the system that tonight's plan tests. On real nodes that would prove nothing.
+    /// Replays the smallest plan of an earlier bug on tonight's build of the system, and returns whether it still fails. It returns false
+    /// on real nodes, where a run does not repeat exactly.
     private boolean failsAgain(Turn turn, Sightings bug, Scenario tonight) {
         return violations
                 .earlierPlanOf(bug)

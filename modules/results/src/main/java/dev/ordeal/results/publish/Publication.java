@@ -47,8 +47,8 @@ public record Publication(Path results) {
     /// The folder with the list of the secrets that the [#DATA] quote.
     private static final String QUOTED_SECRETS = "secrets";
 
-    /// Lists the known secrets that the data written since `start` quote. The process that publishes them later may not know these
-    /// secrets, for example because it has other variables. No secret is listed that is not on the disk already.
+    /// Stores with the results those known secrets that occur in files written since `start`. The process that later publishes the results
+    /// may have another environment, and would not know what to mask. It stores only secrets that those files already contain.
     public void recordQuotedSecrets(Instant start) throws IOException {
         Set<String> quoted = new LinkedHashSet<>();
         for (Path file : findFiles(DATA)) {

@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/// Gives the search of a replicated system a try that is a plain run with probes, so that it makes the same promise as `ordeal run`.
-/// It comes before the tries with drawn faults, and again in a later generation while a required mistake has had no opportunity.
+/// Plans the tries of a search that are ordinary runs with probes, so that a search of a replicated system finds each [Mistake] that
+/// `ordeal run` would. One comes before the tries with drawn faults, and another in each later generation while a required mistake has had
+/// no opportunity.
 final class ProbedTries {
     private static final int MAX_TRIES = 4;
 

@@ -75,9 +75,9 @@ final class IsolationProbe {
         othersWrote = majority.begin();
     }
 
-    /// Whether the other nodes have answered enough changes for the probe to go on without the rest. A user's operation may fail
-    /// for its arguments, which looks like a node that does not serve.
-    boolean canDoWithoutOtherChanges() {
+    /// Whether the probe may stop waiting for the changes that the majority has not answered yet. The system may reject a user's operation
+    /// because of its arguments, and that looks the same as a node that does not serve.
+    boolean mayStopWaitingForMajority() {
         return !calls.knowsOperations() && majority.hasAnsweredHalf();
     }
 

@@ -260,12 +260,12 @@ final class Isolations {
                     time.waitUntil(inForceNanos + boundNanos + MARGIN_NANOS)
                             .thenCompose(late ->
                                     recorder.isServicePromised()
-                                                    && !running.canDoWithoutOtherChanges()
+                                                    && !running.mayStopWaitingForMajority()
                                             ? time.waitUntil(stalledNanos)
                                             : completedFuture(null));
             return CompletableFuture.anyOf(othersServed, givenUp)
                     .thenCompose(either -> {
-                        if (running.canDoWithoutOtherChanges()) {
+                        if (running.mayStopWaitingForMajority()) {
                             othersServed.complete(null);
                         }
                         if (othersServed.isDone()) {

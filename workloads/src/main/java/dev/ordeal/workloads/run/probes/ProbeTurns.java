@@ -98,8 +98,8 @@ final class ProbeTurns {
         /// Whether its strike lasts until the other nodes have taken over, and the isolated node has answered.
         final boolean awaitsFailover;
 
-        /// Whether the verdict may rely on this probe. One that only takes what time its strike leaves can end before a mistake
-        /// shows, so it counts only if the user's pace allows no other.
+        /// Whether this probe counts towards the opportunities in the verdict. The probe of a strike that is not held may end before a
+        /// delayed mistake shows, so it counts only with `--pace`, under which no strike is prolonged.
         final boolean counts;
 
         private final CompletableFuture<Void> previous;

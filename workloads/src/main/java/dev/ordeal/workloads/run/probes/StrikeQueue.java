@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/// Lets each held strike run alone, while other strikes may still overlap each other. Another fault could replace the leader after a
-/// held strike has chosen its node, or keep that node from answering the probe.
+/// Keeps other strikes from overlapping a held one, which is a strike that stays in force until its probe has finished. Another fault
+/// could replace the leader after the held strike has chosen its node, or keep that node from answering the probe.
 final class StrikeQueue {
     /// For each strike that has asked for its turn and is not over, by its id, the future that completes at its end.
     private final Map<Integer, CompletableFuture<Void>> open = new HashMap<>();

@@ -75,7 +75,8 @@ final class Demands {
         return new Round(beganNanos, readsFirstUntilNanos, afterFaults, routing);
     }
 
-    /// Creates a demand that the plan does not list: a read and a change in turn, or only changes if the workload has no read.
+    /// Creates a further operation that tests whether the healed cluster answers, after those of the plan are used up. Successive calls
+    /// alternate between a read and a change, unless the workload has no read.
     private Operation createSpareDemand() {
         Optional<Operation> read = workload.read(spareKey).filter(any -> spareDemands % 2 == 0);
         String fresh = LoadPlan.valueAfterHealing(FIRST_SPARE_VALUE + spareDemands++);
