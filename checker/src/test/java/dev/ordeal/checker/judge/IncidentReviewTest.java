@@ -25,6 +25,7 @@ import dev.ordeal.checker.progress.Progress;
 import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.checker.reach.Probing;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,12 @@ final class IncidentReviewTest {
 
     private void read(double second, int value) {
         succeed(second, "read", new Result.Unknown(), new Result.Value(value));
+    }
+
+    private void failToRead(int second) {
+        log.invoke(
+                second * SECOND + 1, ++process, "read", "k", new Result.Unknown(), "n1", null, 0);
+        log.fail((second + 1) * SECOND - 1, process, "read", "k", "no leader");
     }
 
     private void incident(Kind kind, int from, int to) {
@@ -140,6 +147,8 @@ final class IncidentReviewTest {
         enter(10, RunPhase.HEAL);
         if (to > 10) {
             incident(Kind.SUSPENDED, from, to);
+        } else {
+            IntStream.range(10, 46).forEach(this::failToRead);
         }
         read(46, 1);
         write(47, 2);
