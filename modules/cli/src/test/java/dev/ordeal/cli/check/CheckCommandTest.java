@@ -346,7 +346,9 @@ final class CheckCommandTest {
         assertThat(out.toString())
                 .contains("report: " + folder + "/page.html\nVIOLATED: stale read of x: ")
                 .endsWith(" had written 1\n");
-        assertThat(folder.resolve("page.html")).content().contains("<title>violated: history");
+        assertThat(folder.resolve("page.html"))
+                .content()
+                .contains("<title>violated: " + folder + "/b/one.jsonl");
         assertThat(
                         check(
                                 "@a/one.jsonl",
