@@ -183,6 +183,7 @@ final class PairJudge {
     /// Decides whether a late job or a later retry explains an anomaly, and notes it if so.
     private boolean excuseByLaterWork(Anomaly wrong, KeyHistory episode, List<String> fields) {
         if (controls.explainByOrderOfJob(episode, fields)) {
+            late.add(wrong.field());
             notes.add(
                     "%s: %s fits no serial order, but %s"
                             .formatted(pair.name(), wrong.field(), Excuse.LATE_JOB.words()));
