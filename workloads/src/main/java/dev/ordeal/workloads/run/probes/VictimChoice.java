@@ -23,8 +23,9 @@ final class VictimChoice {
     /// series of seeds finds a mistake that only one node makes.
     private final List<NodeId> followerOrder;
 
-    /// How often each node was isolated as a follower or, if the leader is unknown, at all.
-    private final Map<NodeId, Integer> isolations = new HashMap<>();
+    /// How often each node was hit as a follower or, if the leader is unknown, at all. Each kind of fault has its own counts, so
+    /// that a kill or a pause does not take a node's turn to be cut off.
+    private final Map<String, Map<NodeId, Integer>> hitsByKind = new HashMap<>();
 
     /// The number of held strikes so far, by the kind of their fault.
     private final Map<String, Integer> strikesByKind = new HashMap<>();
@@ -71,14 +72,16 @@ final class VictimChoice {
                                         .aimAt(leaders.getFirst(), strike.fault(), leader, 0)
                                         .isPresent());
         boolean hasRoles = knowsLeader || hasFixedLeader;
+        Map<NodeId, Integer> hits =
+                hitsByKind.computeIfAbsent(strike.fault().kind(), kind -> new HashMap<>());
         NodeId victim =
                 (hasRoles ? followerOrder : calls.nodes())
                         .stream()
                                 .filter(node -> !hasRoles || leaders.contains(node) == hitsLeader)
-                                .min(Comparator.comparing(node -> isolations.getOrDefault(node, 0)))
+                                .min(Comparator.comparing(node -> hits.getOrDefault(node, 0)))
                                 .orElse(leaders.getFirst());
         if (!hasRoles || !hitsLeader) {
-            isolations.merge(victim, 1, Integer::sum);
+            hits.merge(victim, 1, Integer::sum);
         }
         return disruptions.aimAt(victim, strike.fault(), leader, strike.choice()).orElse(drawn);
     }
