@@ -17,7 +17,8 @@ final class DurationsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"30", "s", "-1s", "1.5s", "30  s", "1d", "99999999999s", "999999999h", ""})
+    @ValueSource(
+            strings = {"30", "s", "-1s", "1.5s", "30  s", "1d", "99999999999s", "999999999h", ""})
     void rejectsOtherTextWithAnExample(String text) {
         assertThatExceptionOfType(TypeConversionException.class)
                 .isThrownBy(() -> new Durations().convert(text))

@@ -27,7 +27,6 @@ import dev.ordeal.results.report.Descriptions;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.summary.Figures;
-import dev.ordeal.results.report.timeline.Disturbance;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.io.IOException;
 import java.nio.file.Files;
