@@ -78,4 +78,14 @@ final class SizeRefusalTest {
 
         assertThat(findRefusal()).isEmpty();
     }
+
+    @Test
+    void anOrdinaryExitAtTheStartIsARefusal() {
+        Outcome.Cut cut =
+                new Outcome.Cut(
+                        Outcome.Cause.NOT_STARTED,
+                        "n1 ended while starting: exit code 2, --peers needs three members");
+
+        assertThat(TryResult.of(PLAN, new Try(PLAN, Outcome.empty(cut))).refusedToStart()).isTrue();
+    }
 }
