@@ -13,13 +13,11 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.bounds.Bounds;
-import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.HistoryBuilder;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.cli.Main;
 import dev.ordeal.nemesis.cluster.logs.CrashSites;
-import dev.ordeal.nemesis.cluster.logs.LastWords;
 import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.search.regression.RegressionFile;
@@ -138,10 +136,9 @@ final class ReleasedBugIdsTest {
         String exit = lines.getFirst();
         List<String> log = lines.subList(1, lines.size());
         Predicate<String> isFailure = LogRules.anyOf(LogRules.USUAL.failures()).asPredicate();
-        String reason = new LastWords(log, isFailure).reason(log.size());
-        FailureSite site = new CrashSites(log, isFailure).ofEnd(exit, reason, log.size());
+        CrashSites.End end = new CrashSites(log, isFailure).explainEnd(exit, log.size(), 0);
         HistoryBuilder history = new HistoryBuilder();
-        history.nemesis(new NodeFailed(1, "n1", exit, reason, log, site));
+        history.nemesis(new NodeFailed(1, "n1", exit, end.reason(), log, end.site()));
         RunRecord run = new RunRecord(history.build(), List.of(), List.of(), Expectations.none());
         return new Judgement(List.of(new Judge().check("nodes", run, Bounds.defaults())));
     }

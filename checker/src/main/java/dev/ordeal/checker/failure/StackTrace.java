@@ -100,6 +100,10 @@ public final class StackTrace {
         return endLine;
     }
 
+    String message() {
+        return message;
+    }
+
     /// `KeyError: 'id'`
     public String headline() {
         return message.isEmpty() ? error : error + ": " + message;

@@ -41,6 +41,7 @@ public final class NemesisCodec {
     private static final String VARIANT = "variant";
     private static final String TRIGGER = "trigger";
     private static final String SITE = "site";
+    private static final String ALIAS = "alias";
 
     /// Stands in the place of an excuse for output that could not be checked.
     private static final String UNCHECKED = "not checked";
@@ -210,10 +211,17 @@ public final class NemesisCodec {
         String words = failed.excuse() == null ? "" : failed.excuse().words();
         String excuse = failed.isUnchecked() ? UNCHECKED : words;
         value.putAll(map("reason", failed.reason(), "log", failed.log(), "excuse", excuse));
-        if (failed.site() instanceof FailureSite(var service, var error, var frame, var message)) {
-            value.put(
-                    SITE,
-                    map("service", service, "error", error, "frame", frame, MESSAGE, message));
+        if (failed.site() != null) {
+            value.put(SITE, encodeSite(failed.site()));
+        }
+        return value;
+    }
+
+    private static Map<String, @Nullable Object> encodeSite(FailureSite site) {
+        Map<String, @Nullable Object> value = map("service", site.service(), "error", site.error());
+        value.putAll(map("frame", site.frame(), MESSAGE, site.message()));
+        if (site.alias() != null) {
+            value.put(ALIAS, encodeSite(site.alias()));
         }
         return value;
     }
@@ -267,7 +275,11 @@ public final class NemesisCodec {
         }
 
         @Nullable FailureSite site() {
-            if (!(value.get(SITE) instanceof Map<?, ?> site)) {
+            return decodeSite(value.get(SITE));
+        }
+
+        private static @Nullable FailureSite decodeSite(@Nullable Object encoded) {
+            if (!(encoded instanceof Map<?, ?> site)) {
                 return null;
             }
             UnaryOperator<String> text = key -> site.get(key) instanceof String part ? part : "";
@@ -275,7 +287,8 @@ public final class NemesisCodec {
                     text.apply("service"),
                     text.apply("error"),
                     text.apply("frame"),
-                    text.apply(MESSAGE));
+                    text.apply(MESSAGE),
+                    decodeSite(site.get(ALIAS)));
         }
 
         private List<?> list(String key) {

@@ -126,6 +126,11 @@ public final class NodeFailures {
         return text.toString();
     }
 
+    /// Returns the kind of evidence that a failure would have with another reason.
+    public static String withReason(String kind, String reason) {
+        return kind(kind.split(": ", 2)[0], reason);
+    }
+
     /// The same for two ends with the same cause, whose messages differ in numbers only.
     private static String kind(String rule, String reason) {
         return reason.isEmpty()

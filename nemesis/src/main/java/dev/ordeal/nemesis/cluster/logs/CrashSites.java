@@ -1,16 +1,18 @@
 package dev.ordeal.nemesis.cluster.logs;
 
 import dev.ordeal.checker.failure.FailureSite;
+import dev.ordeal.checker.failure.NativeCrash;
 import dev.ordeal.checker.failure.StackTrace;
 import dev.ordeal.nemesis.cluster.ExitWords;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Finds the stack trace that belongs to a failure in a node's log, or to the node's end. A program logs many errors that it handles, so
+/// Finds the stack trace or the crash report that belongs to a failure in a node's log, or to the node's end. A program logs many errors that it handles, so
 /// the nearest trace need not be that one.
 ///
 /// @param lines the log since the node's start
@@ -31,13 +33,70 @@ public record CrashSites(List<String> lines, Predicate<String> failures) {
             Pattern.compile(
                     "Node\\.js v|exit status \\d|note: |Aborted|npm (ERR!|error) |ordeal: ");
 
+    /// Why a node has ended.
+    ///
+    /// @param reason one line for the verdict
+    /// @param firstLine the line of the log with which the reason begins, or the reason itself
+    /// @param lastWords its [LastWords], which are the reason unless it has written the report of a native crash
+    /// @param isInReport finds the indexes of the lines that belong to the report of a native crash
+    public record End(
+            String reason,
+            String firstLine,
+            String lastWords,
+            FailureSite site,
+            IntPredicate isInReport) {
+        /// Returns an end without a crash report.
+        public static End of(String lastWords, FailureSite site) {
+            return new End(lastWords, lastWords, lastWords, site, index -> false);
+        }
+    }
+
     /// The site of a failure after which the node kept running.
     ///
     /// @param index of its line; negative if that is not in this log
     public FailureSite ofLine(int index, String line) {
-        return traceOf(index)
-                .map(StackTrace::site)
-                .orElseGet(() -> new FailureSite("", LOGGED, "", line));
+        FailureSite ofTrace =
+                traceOf(index)
+                        .map(StackTrace::site)
+                        .orElseGet(() -> new FailureSite("", LOGGED, "", line));
+        if (index < 0 || hasTrace(index)) {
+            return ofTrace;
+        }
+        return NativeCrash.findAll(
+                        lines.subList(index, Math.min(lines.size(), index + TRACE_LINES)))
+                .stream()
+                .filter(crash -> crash.belongsTo(0))
+                .findFirst()
+                .map(crash -> crash.site(LOGGED).withAlias(ofTrace))
+                .orElse(ofTrace);
+    }
+
+    /// Explains the node's end by its last native crash report, or else by its [LastWords] and its last stack trace.
+    ///
+    /// @param exit how its process ended, as its host says
+    /// @param recent so many of the last lines were written without a long silence between them
+    /// @param firstLateLine the index of the first line that is late enough to begin the report of this end
+    public End explainEnd(String exit, int recent, int firstLateLine) {
+        String lastWords = new LastWords(lines, failures).reason(recent);
+        FailureSite ofLastWords = ofEnd(exit, lastWords, recent);
+        int code = parseCode(exit);
+        return NativeCrash.findAll(lines.subList(firstLateLine, lines.size())).reversed().stream()
+                .filter(crash -> crash.explains(code))
+                .findFirst()
+                .map(crash ->
+                        new End(
+                                crash.headline(),
+                                lines.get(firstLateLine + crash.firstLine()).strip(),
+                                lastWords,
+                                crash.site(ExitWords.of(code)).withAlias(ofLastWords),
+                                index -> crash.belongsTo(index - firstLateLine)))
+                .orElseGet(() -> End.of(lastWords, ofLastWords));
+    }
+
+    /// Returns the exit code, or -1 if the host has named none.
+    private static int parseCode(String exit) {
+        Matcher number = EXIT_CODE.matcher(exit);
+        return number.lookingAt() ? Integer.parseInt(number.group(1)) : -1;
     }
 
     public boolean hasTrace(int index) {
@@ -55,14 +114,13 @@ public record CrashSites(List<String> lines, Predicate<String> failures) {
                 .reduce((announced, containing) -> containing);
     }
 
-    /// The site of the node's end.
+    /// The site of the node's end, without regard to reports of native crashes.
     ///
     /// @param exit how its process ended, as its host says
     /// @param reason its [LastWords]
     /// @param recent so many of the last lines were written without a long silence between them
     public FailureSite ofEnd(String exit, String reason, int recent) {
-        Matcher number = EXIT_CODE.matcher(exit);
-        int code = number.lookingAt() ? Integer.parseInt(number.group(1)) : -1;
+        int code = parseCode(exit);
         String error = code < 0 ? exit : ExitWords.of(code);
         if (SUDDEN_ENDS.contains(code)) {
             return new FailureSite("", error, "", failures.test(reason) ? reason : "");

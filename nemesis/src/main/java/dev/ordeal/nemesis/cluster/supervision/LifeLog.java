@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.cluster.supervision;
 
 import dev.ordeal.checker.failure.FailureOutput;
+import dev.ordeal.checker.failure.NativeCrash;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,8 +15,20 @@ final class LifeLog {
     /// A program that reports its failure ends within this time, or not at all. It may have much to write.
     static final long TO_END_NANOS = 2_000_000_000L;
 
+    /// A crash handler may take this long to resolve symbols or to test the memory. An older report is that of a child process.
+    private static final long CRASH_REPORT_NANOS = 30_000_000_000L;
+
+    /// The message and the stack of a crash are within this many lines of its report.
+    private static final int KEPT_REPORT_LINES = 500;
+
     private final List<String> lines = new ArrayList<>();
     private final List<Long> readNanos = new ArrayList<>();
+
+    /// Whether the line is the simulation's remark that a thread is still computing, as a crash handler may do for long. A faster machine
+    /// does not write that remark, so a history that quoted it would not repeat.
+    static boolean dependsOnMachine(String line) {
+        return line.startsWith(REMARK) && line.endsWith(" seconds so far");
+    }
 
     List<String> lines() {
         return Collections.unmodifiableList(lines);
@@ -26,13 +39,31 @@ final class LifeLog {
         readNanos.add(nanos);
     }
 
-    void removeFirst(int count) {
-        lines.subList(0, count).clear();
-        readNanos.subList(0, count).clear();
+    /// Forgets the oldest lines, except for the beginning of a crash report that the program may still be writing.
+    void forgetFirst(int count, long nowNanos) {
+        int late = Math.min(count, findFirstLateLine(nowNanos));
+        int report =
+                NativeCrash.findAll(lines.subList(late, count)).stream()
+                        .filter(NativeCrash::isFatal)
+                        .mapToInt(crash -> late + crash.firstLine())
+                        .max()
+                        .orElse(count);
+        remove(Math.min(count, report + KEPT_REPORT_LINES), count);
+        remove(0, report);
+    }
+
+    /// Finds the first line that is late enough to begin the crash report of a program that ends at this time.
+    int findFirstLateLine(long endNanos) {
+        return firstSince(endNanos - CRASH_REPORT_NANOS);
+    }
+
+    private void remove(int from, int to) {
+        lines.subList(from, to).clear();
+        readNanos.subList(from, to).clear();
     }
 
     void clear() {
-        removeFirst(lines.size());
+        remove(0, lines.size());
     }
 
     /// The lines that were read shortly before the last one, without remarks.

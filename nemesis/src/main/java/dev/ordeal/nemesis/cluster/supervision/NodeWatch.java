@@ -20,9 +20,9 @@ import dev.ordeal.nemesis.cluster.RunThreads;
 import dev.ordeal.nemesis.cluster.logs.AssertionFiles;
 import dev.ordeal.nemesis.cluster.logs.Assertions;
 import dev.ordeal.nemesis.cluster.logs.CrashSites;
+import dev.ordeal.nemesis.cluster.logs.CrashSites.End;
 import dev.ordeal.nemesis.cluster.logs.FailureReports;
 import dev.ordeal.nemesis.cluster.logs.GrowingFile;
-import dev.ordeal.nemesis.cluster.logs.LastWords;
 import dev.ordeal.nemesis.cluster.logs.LogInvariants;
 import dev.ordeal.nemesis.cluster.logs.LoggedFacts;
 import dev.ordeal.nemesis.cluster.logs.LoggedLeader;
@@ -358,12 +358,13 @@ public final class NodeWatch implements AutoCloseable {
         /// How a node ended that did not start, and the line of its log that says why.
         public synchronized String lastWords() {
             look(true);
-            String reason = new LastWords(life.lines(), this::isFailure).reason(recent);
+            String exit = host.exit(node);
+            String reason = explainEnd(exit).reason();
             String words =
                     reason.isEmpty()
                             ? "it wrote nothing to its log"
                             : withRemarks(reason) + " (" + log.path + ")";
-            return host.exit(node) + ", " + words;
+            return exit + ", " + words;
         }
 
         /// Adds the last things that virtual time refused since the node's start: the failure may be ours.
@@ -422,7 +423,8 @@ public final class NodeWatch implements AutoCloseable {
             asserted.readNew();
             if (back && !ended) {
                 String reason = pending.isEmpty() ? "" : pending.getFirst().line;
-                tellEnd(CAME_BACK, reason, isAllowed(CAME_BACK, reason));
+                FailureSite site = sites().ofEnd(CAME_BACK, reason, recent);
+                tellEnd(CAME_BACK, End.of(reason, site), isAllowed(CAME_BACK, reason));
             }
             ended &= !back;
             if (!dead) {
@@ -445,8 +447,14 @@ public final class NodeWatch implements AutoCloseable {
         }
 
         private void tellEnd(String exit) {
-            String reason = new LastWords(life.lines(), this::isFailure).reason(recent);
-            tellEnd(exit, reason, isEndAllowed(exit, reason));
+            End end = explainEnd(exit);
+            boolean isCrashAllowed =
+                    !end.reason().equals(end.lastWords()) && reports.isAllowed(end.reason());
+            tellEnd(exit, end, isCrashAllowed || isEndAllowed(exit, end.lastWords()));
+        }
+
+        private End explainEnd(String exit) {
+            return sites().explainEnd(exit, recent, life.findFirstLateLine(System.nanoTime()));
         }
 
         /// An earlier error that is allowed does not excuse a failure or a crash after it.
@@ -534,9 +542,12 @@ public final class NodeWatch implements AutoCloseable {
         }
 
         private void readLine(String line, long now) {
+            if (LifeLog.dependsOnMachine(line)) {
+                return;
+            }
             if (life.lines().size() == 2 * MAX_LINES) {
                 report();
-                life.removeFirst(MAX_LINES);
+                life.forgetFirst(MAX_LINES, now);
                 remarks.subList(0, Math.max(0, remarks.size() - MAX_REMARKS)).clear();
             }
             recent = now - lastLineNanos > TO_END_NANOS ? 1 : recent + 1;
@@ -609,7 +620,7 @@ public final class NodeWatch implements AutoCloseable {
             for (Pending due : pending.stream().filter(isDue).toList()) {
                 pending.remove(due);
                 FailureSite site = sites().ofLine(due.index, due.line);
-                NodeFailed failure = failure("", due.line, site);
+                NodeFailed failure = failure("", due.line, due.line, site);
                 reports.once(due.shape + site.frame(), excused(failure, grantForLine(due)));
             }
         }
@@ -650,31 +661,33 @@ public final class NodeWatch implements AutoCloseable {
 
         /// The failures just before an end are its last words, unless they have a trace that leads elsewhere, or
         /// the excuse for the end does not cover them.
-        private void tellEnd(String exit, String reason, boolean permitted) {
+        private void tellEnd(String exit, End end, boolean permitted) {
             CrashSites sites = sites();
-            FailureSite site = sites.ofEnd(exit, reason, recent);
             Optional<Granted> granted =
                     permitted ? Optional.of(new Granted(Excuse.ALLOWED, "")) : grantForEnd(exit);
             boolean isExcusedByFault = !permitted && granted.isPresent();
             report(earlier ->
                     (sites.hasTrace(earlier.index)
-                                    && !sites.ofLine(earlier.index, earlier.line).equals(site))
+                                    && !end.isInReport().test(earlier.index)
+                                    && !sites.ofLine(earlier.index, earlier.line)
+                                            .equals(end.site()))
                             || (isExcusedByFault && grantForLine(earlier).isEmpty()));
             pending.clear();
-            listener.accept(excused(failure(exit, reason, site), granted));
+            listener.accept(
+                    excused(failure(exit, end.reason(), end.firstLine(), end.site()), granted));
         }
 
         private CrashSites sites() {
             return new CrashSites(life.lines(), this::isFailure);
         }
 
-        private NodeFailed failure(String exit, String reason, FailureSite site) {
+        private NodeFailed failure(String exit, String reason, String firstLine, FailureSite site) {
             return new NodeFailed(
                     System.nanoTime(),
                     node.name(),
                     exit,
                     withRemarks(reason),
-                    NodeLog.around(life.lines(), reason),
+                    NodeLog.around(life.lines(), firstLine),
                     site.in(spec.services().of(node).name()));
         }
     }

@@ -2,6 +2,7 @@ package dev.ordeal.search.triage.migration;
 
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.search.triage.BugId;
@@ -27,7 +28,8 @@ public final class BugIdMigration {
         return Stream.of(
                         OldSites.withoutCaller(finding, evidence),
                         OldSites.ofJsonLogLines(finding, evidence),
-                        OldSites.inPartitions(finding, evidence))
+                        OldSites.inPartitions(finding, evidence),
+                        OldSites.ofLastWords(evidence))
                 .flatMap(sites -> sites)
                 .filter(site -> !site.equals(evidence.site()))
                 .map(Symptoms::of);
@@ -37,8 +39,16 @@ public final class BugIdMigration {
     /// for a crash is the message.
     public static Stream<String> findOldSymptoms(Finding finding, Evidence evidence) {
         return Stream.concat(
-                Stream.of(Symptoms.ofKind(finding.check(), evidence.kind())),
-                findRenamedSymptoms(finding, evidence));
+                findKinds(finding.check(), evidence), findRenamedSymptoms(finding, evidence));
+    }
+
+    /// Finds the kind of this evidence, and for a native crash also the kind that quoted the last lines of its log.
+    private static Stream<String> findKinds(String check, Evidence evidence) {
+        Stream<String> ofLastWords =
+                OldSites.ofLastWords(evidence)
+                        .map(site -> NodeFailures.withReason(evidence.kind(), site.message()));
+        return Stream.concat(Stream.of(evidence.kind()), ofLastWords)
+                .map(kind -> Symptoms.ofKind(check, kind));
     }
 
     /// The same for a whole finding. Some releases stored only its rule, but all crashes break the same rule, so it names none of them.
@@ -70,9 +80,7 @@ public final class BugIdMigration {
         String check = found.bug().check();
         Scenario plan = found.plan();
         List<String> kinds =
-                found.allEvidence()
-                        .map(evidence -> Symptoms.ofKind(check, evidence.kind()))
-                        .toList();
+                found.allEvidence().flatMap(evidence -> findKinds(check, evidence)).toList();
         if (plan.isSerialCheck(check) && !kinds.isEmpty()) {
             return kinds.stream().map(kind -> BugId.of(plan, check, kind));
         }

@@ -60,6 +60,11 @@ final class OldSites {
                 .map(field -> withFrame(site, field));
     }
 
+    /// 0.6.0 read no reports of native crashes, and named such a crash by the last lines of its log.
+    static Stream<FailureSite> ofLastWords(Evidence evidence) {
+        return Stream.ofNullable(evidence.site()).flatMap(site -> Stream.ofNullable(site.alias()));
+    }
+
     /// The site of a crash or a failed test; none for the serial check, whose frame is a field.
     private static Stream<FailureSite> siteOfFailure(Finding finding, Evidence evidence) {
         return finding.check().equals(SerialCheck.NAME)

@@ -46,7 +46,11 @@ final class NoSyscallWatchdog {
         if ((worked + waited) / SECOND >= toldSeconds + SECONDS_BETWEEN_WORDS) {
             toldSeconds += SECONDS_BETWEEN_WORDS;
             thread.process.program.log(
-                    thread + " has made no system call for " + toldSeconds + " seconds");
+                    thread
+                            + " has made no system call for "
+                            + toldSeconds
+                            + " seconds"
+                            + (toldSeconds < MOST_SECONDS ? " so far" : ""));
         }
         if (toldSeconds >= MOST_SECONDS) {
             long unused = Linux.call(SystemCall.KILL, thread.process.hostPid, SIGKILL, 0);
