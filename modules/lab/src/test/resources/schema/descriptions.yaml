@@ -4,7 +4,9 @@ ports: {client: 8000, peer: 9000}
 start: [server]
 links: proxy
 leader: "http://{ip}:{client}/leader"
-members: {list: [list], add: [add], remove: [remove]}
+members:
+  {list: [list], add: [add], remove: {http: "POST /remove?id={id}", ok: [200]}, transfer: [transfer], learners: [learners],
+   promote: [promote], demote: [demote], rejoins_with_data: false}
 docker: {packages: [nodejs]}
 client: [client]
 claims: {register: linearizable, queue: unordered, bank: serializable, list-append: serializable}

@@ -24,7 +24,7 @@ public enum Control {
     DAMAGE_DISK,
     FAIL_SYNC,
     CLOCK,
-    /// Adds and removes members, and transfers leadership.
+    /// Adds and removes members.
     MEMBERSHIP,
     /// Gives a node an empty disk.
     REPLACE_DISK,
@@ -50,5 +50,9 @@ public enum Control {
     /// Runs the steps of a fault that a system defines.
     STEPS,
     /// Makes connections over a cut link fail at once, with "no route to host".
-    NO_ROUTE
+    NO_ROUTE,
+    /// Asks the leader to hand its leadership to another member.
+    TRANSFER,
+    /// Turns a voter into a learner, and back.
+    DEMOTION
 }

@@ -269,7 +269,7 @@ public sealed interface Injection {
         }
     }
 
-    /// These nodes are removed from the members or, for a transfer, made leader.
+    /// These nodes are removed from the members, demoted to learners or, for a transfer, made leader.
     record Reconfigured(MembershipChange change, SortedSet<NodeId> nodes) implements Injection {
         public Reconfigured {
             nodes = copyOf(nodes);

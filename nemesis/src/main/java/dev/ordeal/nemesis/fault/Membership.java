@@ -5,16 +5,36 @@ import dev.ordeal.nemesis.fault.Fault.Lasting;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /// Changes the members of the cluster, or its leader, through the service's own calls. In the end every node is a member again.
 public record Membership(MembershipChange change) implements OwnFault {
+    /// The fault that makes another node the leader. A cluster that supports it takes [#transferTo].
+    public static final Membership TRANSFER = new Membership(MembershipChange.TRANSFER);
+
+    /// Returns the injection that makes a node the leader. Its strike completes when the node leads or after a timeout, and its probe
+    /// says which. The request is repeated whenever another node leads, until the injection is lifted.
+    public static Injection transferTo(NodeId node) {
+        return new Injection.Reconfigured(MembershipChange.TRANSFER, new TreeSet<>(Set.of(node)));
+    }
+
     @Override
     public Traits traits() {
         Set<Control> needs =
-                change == MembershipChange.REMOVE_LEADER
-                        ? Set.of(Control.MEMBERSHIP, Control.LEADER)
-                        : Set.of(Control.MEMBERSHIP);
-        return new Traits("membership", change, new Lasting(200, 2_000), needs).inBackground(true);
+                switch (change) {
+                    case REMOVE_ONE, SEVERAL, REPLACE -> Set.of(Control.MEMBERSHIP);
+                    case REMOVE_LEADER -> Set.of(Control.MEMBERSHIP, Control.LEADER);
+                    case TRANSFER -> Set.of(Control.TRANSFER);
+                    case DEMOTE -> Set.of(Control.DEMOTION);
+                };
+        return new Traits("membership", change, new Lasting(200, 2_000), needs)
+                .inBackground(true)
+                .drawn(!mustBeNamed());
+    }
+
+    @Override
+    public boolean mustBeNamed() {
+        return change == MembershipChange.DEMOTE;
     }
 
     @Override
@@ -27,7 +47,7 @@ public record Membership(MembershipChange change) implements OwnFault {
         List<NodeId> shuffled = choice.shuffled();
         List<NodeId> changing =
                 switch (change) {
-                    case REMOVE_ONE, REPLACE -> shuffled.subList(0, 1);
+                    case REMOVE_ONE, REPLACE, DEMOTE -> shuffled.subList(0, 1);
                     case REMOVE_LEADER -> leader.stream().toList();
                     case TRANSFER -> {
                         leader.ifPresent(shuffled::remove);

@@ -99,10 +99,11 @@ class ProcessHost extends LocalHost {
         }
     }
 
-    /// The proxy's port for the link from the node to the one with this made-up host name.
+    /// The proxy's port for the link from the node to the one with this made-up host name. A joining node may also call
+    /// itself, for which there is no link.
     private Optional<Address> doorTo(NodeId from, String host) {
         return published.keySet().stream()
-                .filter(to -> hostName(to).equals(host))
+                .filter(to -> hostName(to).equals(host) && !to.equals(from))
                 .map(to -> doors.get(new Link(from, to)))
                 .filter(Objects::nonNull)
                 .findFirst();

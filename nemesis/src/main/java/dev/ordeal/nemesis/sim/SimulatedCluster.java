@@ -364,7 +364,9 @@ public final class SimulatedCluster implements Cluster {
                     case TCP -> "simulated messages need no connection, so use --cluster virtual";
                     case FAIL_SYNC ->
                             "a simulated fsync never fails, so use disk:full, or --cluster process";
-                    case MEMBERSHIP, REPLACE_DISK ->
+                    case DEMOTION ->
+                            "simulated voters never become learners, so use membership:remove-one";
+                    case MEMBERSHIP, TRANSFER, REPLACE_DISK ->
                             system.changesMembers()
                                     ? null
                                     : "the members of " + system.name() + " never change";

@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.system;
 
 import dev.ordeal.nemesis.NodeId;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -10,6 +11,22 @@ import java.util.TreeSet;
 public interface Membership extends Leadership {
     /// Requests a change from a node, and returns whether the node confirms it; false: it may still happen.
     boolean change(Placement by, Change change, Duration timeout) throws Exception;
+
+    /// Asks a node to turn a voter into a learner, and returns whether the node confirms it. [Change.Add] must promote a learner.
+    default boolean demote(Placement by, NodeId voter, Duration timeout) throws Exception {
+        return false;
+    }
+
+    /// Adds the voters and learners to the status of a leader. Only a system whose [#status] leaves them out needs to override it.
+    default NodeStatus addMembersTo(NodeStatus status, Placement leader, Duration timeout)
+            throws IOException {
+        return status;
+    }
+
+    /// Whether a node that was removed can be added again with its data. Otherwise it is wiped and [launched anew][#launchToJoin].
+    default boolean rejoinsWithData() {
+        return true;
+    }
 
     /// Describes the start of a node that was removed, and joins again without its data. By default it is the usual launch, with a
     /// placement that [joins][Placement#joins].
@@ -34,6 +51,16 @@ public interface Membership extends Leadership {
     /// Why leadership cannot be transferred; empty if it can.
     default Optional<String> whyNoTransfer() {
         return Optional.empty();
+    }
+
+    /// Why members cannot be removed and added; empty if they can.
+    default Optional<String> whyNoRemoval() {
+        return Optional.empty();
+    }
+
+    /// Why voters cannot be [demoted][#demote]; empty if they can.
+    default Optional<String> whyNoDemotion() {
+        return Optional.of(((TestedSystem) this).name() + " cannot turn a voter into a learner");
     }
 
     sealed interface Change {

@@ -37,6 +37,10 @@ public record NodeStatus(
     }
 
     public NodeStatus withVoters(SortedSet<NodeId> members) {
+        return withMembers(members, learners);
+    }
+
+    public NodeStatus withMembers(SortedSet<NodeId> newVoters, SortedSet<NodeId> newLearners) {
         return new NodeStatus(
                 node,
                 incarnation,
@@ -47,8 +51,8 @@ public record NodeStatus(
                 appliedIndex,
                 lastIndex,
                 digest,
-                members,
-                learners,
+                newVoters,
+                newLearners,
                 storms);
     }
 

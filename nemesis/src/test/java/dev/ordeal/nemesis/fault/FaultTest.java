@@ -49,7 +49,7 @@ final class FaultTest {
 
     @Test
     void everyFaultIsReadAsItIsWritten() {
-        assertThat(Faults.all()).hasSize(73).doesNotHaveDuplicates();
+        assertThat(Faults.all()).hasSize(74).doesNotHaveDuplicates();
         for (Fault fault : Faults.all()) {
             assertThat(Faults.parse(fault.text())).isEqualTo(List.of(fault));
         }
@@ -137,7 +137,7 @@ final class FaultTest {
                                 + " network (slow, lossy, duplicate, reorder, slow-link, flapping, throttled, reset, late),"
                                 + " disk (slow, full, flip, fail),"
                                 + " clock (fast, slow, jump, freeze, back, far-ahead, far-back, leader-fast, leader-slow, leader-jump, leader-freeze, leader-back, leader-far-ahead, leader-far-back),"
-                                + " membership (remove-one, remove-leader, transfer, several),"
+                                + " membership (remove-one, remove-leader, transfer, several, demote),"
                                 + " election-storm (all), gc-pause (one, leader), rolling-laggard (leader, caught-up, takes-over), replacement (one), stop (one, leader, all, rolling), tcp (split, small-buffers, break, forget), file (flip, truncate), wipe (one, leader, follower), or none");
     }
 

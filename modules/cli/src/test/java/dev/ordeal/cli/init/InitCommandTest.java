@@ -207,6 +207,6 @@ services:
 
         Path description = folder.resolve("ordeal.yaml");
         assertThat(Systems.named(description.toString())).containsInstanceOf(Leadership.class);
-        assertThat(Files.readAllLines(description)).hasSizeLessThanOrEqualTo(20);
+        assertThat(Files.readAllLines(description)).hasSizeLessThanOrEqualTo(27);
     }
 }

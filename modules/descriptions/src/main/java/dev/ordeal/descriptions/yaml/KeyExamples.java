@@ -97,6 +97,8 @@ final class KeyExamples {
             members.list: "http://{ip}:{client}/members"
             members.add: [sh, add.sh, "{leader:client}", "{id}", "{address:peer}"]
             members.remove: [sh, remove.sh, "{leader:client}", "{id}"]
+            members.learners: "http://{ip}:{client}/learners"
+            members.request.http: "POST /members?id={id}"
             attach: {nodes: {n1: {client: "127.0.0.1:8001"}, n2: …}}
             attach.nodes: {n1: {client: "127.0.0.1:8001"}, n2: …}
             attach.nodes.n1: {client: "127.0.0.1:8001"}
@@ -127,7 +129,7 @@ final class KeyExamples {
 
     /// The keys that hold a command, and have no example of their own.
     private static final String COMMAND_KEYS =
-            "attach\\.\\w+|tests\\..+|members\\.transfer|ready|leader\\.command|chores\\..+";
+            "attach\\.\\w+|tests\\..+|members\\.(transfer|promote|demote)|ready|leader\\.command|chores\\..+";
 
     private KeyExamples() {}
 
@@ -162,6 +164,8 @@ final class KeyExamples {
         return path.replaceFirst("^attach\\.nodes\\.n\\d+", "attach.nodes.n1")
                 .replaceFirst("^(bootstrap|join)\\.steps\\.\\d+$", "formation.step")
                 .replaceFirst("^(bootstrap|join)\\.(steps\\.\\d+\\.)?", "formation.")
+                .replaceFirst("^members\\.\\w+\\.http$", "members.request.http")
+                .replaceFirst("^(members\\.\\w+)\\.(?!http$)", "faultstep.")
                 .replaceFirst("^(services|operations)\\.[^.]+\\.", "")
                 .replaceFirst("^faults\\.[^.]+\\.(do|undo|probe)\\.\\d+\\.", "faultstep.")
                 .replaceFirst("^faults\\.[^.]+", "faults.NAME")

@@ -12,18 +12,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out who leads by asking each node whether it does, and changes the members by commands.
+/// Finds out who leads by asking each node whether it does, and changes the members.
 ///
 /// An isolated leader does not know yet that another was elected. If the answers contain no term, each node that begins to lead gets
 /// the next number instead, so that the latest leader counts.
@@ -37,7 +37,7 @@ final class Leaders {
 
     private final Question question;
     private final LeaderFormat format;
-    private final @Nullable Members members;
+    private final @Nullable MembersSection members;
     private final NodeIdentities identities;
     private final BareOnes bareOnes = new BareOnes();
     private final Map<NodeId, Long> unclearSinceNanos = new ConcurrentHashMap<>();
@@ -53,21 +53,11 @@ final class Leaders {
 
     private volatile boolean hasRecognizedLeader;
 
-    /// @param list asks the leader; its answer contains the names or the addresses of all members
-    /// @param transfer the command that makes a member the leader; empty: there is none
-    /// @param joinArguments those with which a replaced node starts; empty: those of `join`
-    record Members(
-            Question list,
-            List<Template> add,
-            List<Template> remove,
-            List<Template> transfer,
-            List<Template> joinArguments) {}
-
     /// @param members null: they cannot be changed
     Leaders(
             Question question,
             LeaderFormat format,
-            @Nullable Members members,
+            @Nullable MembersSection members,
             NodeIdentities identities) {
         this.question = question;
         this.format = format;
@@ -89,7 +79,7 @@ final class Leaders {
                         ? said.term()
                         : since.computeIfAbsent(id, it -> elections.incrementAndGet());
         NodeStatus status = NodeStatus.of(id, true, term, 0);
-        return members == null ? status : status.withVoters(voters(members.list, node, timeout));
+        return members == null ? status : addMembersTo(status, members, node, timeout);
     }
 
     LeaderAnswer ask(Placement node, Duration timeout) throws IOException {
@@ -171,7 +161,30 @@ final class Leaders {
         return text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) + "…" : text;
     }
 
-    private SortedSet<NodeId> voters(Question list, Placement leader, Duration timeout)
+    private NodeStatus addMembersTo(
+            NodeStatus status, MembersSection keys, Placement leader, Duration timeout)
+            throws IOException {
+        if (keys.list() == null) {
+            return status.withVoters(leader.members());
+        }
+        SortedSet<NodeId> voters = listMembers(keys.list(), leader, timeout);
+        SortedSet<NodeId> learners = listLearners(keys, leader, timeout);
+        voters.removeAll(learners);
+        return status.withMembers(voters, learners);
+    }
+
+    private SortedSet<NodeId> listLearners(MembersSection keys, Placement leader, Duration timeout)
+            throws IOException {
+        if (keys.learners() == null) {
+            return new TreeSet<>();
+        }
+        Question list = keys.learners().list();
+        // A command such as grep fails if it finds none.
+        String answer = list.ask(leader, list.patience(timeout)).orElse("");
+        return identities.mentionedIn(answer, leader);
+    }
+
+    private SortedSet<NodeId> listMembers(Question list, Placement leader, Duration timeout)
             throws IOException {
         String answer =
                 list.ask(leader, list.patience(timeout))
@@ -190,31 +203,46 @@ final class Leaders {
         return members != null;
     }
 
-    List<Template> joinArguments() {
-        return members == null ? List.of() : members.joinArguments;
+    MembersSection members() {
+        return Objects.requireNonNull(members);
     }
 
-    boolean transfers() {
-        return members != null && !members.transfer.isEmpty();
-    }
-
+    /// Requests a change once, and returns whether it has succeeded. A learner that is to be added is promoted.
+    ///
+    /// @param leader as seen from this machine
     boolean change(Placement leader, Change change, Duration timeout) throws IOException {
-        Members commands = Objects.requireNonNull(members);
         return switch (change) {
             case Change.Add(NodeId node, Address address) ->
-                    run(commands.add, leader, at(leader, node, address), timeout);
-            case Change.Remove(NodeId node) ->
-                    run(commands.remove, leader, at(leader, node, null), timeout);
-            case Change.Transfer(NodeId to) ->
-                    transfers() && run(commands.transfer, leader, at(leader, to, null), timeout);
+                    run(selectAddition(leader, node, timeout), leader, node, address, timeout);
+            case Change.Remove(NodeId node) -> run(members().remove(), leader, node, null, timeout);
+            case Change.Transfer(NodeId to) -> run(members().transfer(), leader, to, null, timeout);
         };
     }
 
-    private boolean run(List<Template> command, Placement leader, Placement node, Duration timeout)
+    boolean demote(Placement leader, NodeId voter, Duration timeout) throws IOException {
+        MembersSection.Learners learners = members().learners();
+        return learners != null && run(learners.demote(), leader, voter, null, timeout);
+    }
+
+    private @Nullable MemberOperation selectAddition(
+            Placement leader, NodeId node, Duration timeout) throws IOException {
+        MembersSection.Learners learners = members().learners();
+        return learners != null
+                        && learners.promote() != null
+                        && listLearners(members(), leader, timeout).contains(node)
+                ? learners.promote()
+                : members().add();
+    }
+
+    private boolean run(
+            @Nullable MemberOperation operation,
+            Placement leader,
+            NodeId node,
+            @Nullable Address peer,
+            Duration timeout)
             throws IOException {
-        List<String> words = Template.command(command, node, leader);
-        return Question.answer(words, question.commands().asClient(words, Map.of(), timeout))
-                .isPresent();
+        return operation != null
+                && operation.run(at(question.commands().seen(leader), node, peer), leader, timeout);
     }
 
     /// The place of a node with its addresses for others.

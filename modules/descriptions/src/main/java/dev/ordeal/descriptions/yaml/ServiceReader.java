@@ -168,7 +168,7 @@ final class ServiceReader {
 
     /// Empty if nobody can be asked who leads. Only numbered nodes have `members`.
     Optional<Leaders> leaders(NodeIdentities identities) {
-        Leaders.Members members =
+        MembersSection members =
                 name.isEmpty() ? service.section("members").map(this::members).orElse(null) : null;
         if (!service.isMap("leader")) {
             return question(service, "leader")
@@ -326,7 +326,7 @@ final class ServiceReader {
     }
 
     /// Reads a question to a node: an address, or a list with a command.
-    private Optional<Question> question(Section section, String key) {
+    Optional<Question> question(Section section, String key) {
         if (section.isList(key)) {
             return Optional.of(
                     new Question(
@@ -349,32 +349,13 @@ final class ServiceReader {
                 });
     }
 
-    private Leaders.Members members(Section members) {
+    private MembersSection members(Section members) {
         if (!service.has("leader")) {
             service.problem(
                     "members",
                     "members needs leader, because the leader is asked for them: add  leader: \"http://{ip}:{client}/leader\"");
         }
-        if (!portNames.contains(TestedSystem.PEER)) {
-            service.problem(
-                    "members",
-                    "members needs a port named peer, the address that a new member gets: add it to ports");
-        }
-        members.require("list");
-        List<String> transfer = members.optionalTexts("transfer").orElse(List.of());
-        Leaders.Members read =
-                new Leaders.Members(
-                        question(members, "list").orElse(new Question(false, List.of(), commands)),
-                        command(members, "add", members.texts("add"), true),
-                        command(members, "remove", members.texts("remove"), true),
-                        command(members, "transfer", transfer, true),
-                        command(
-                                members,
-                                "args",
-                                members.optionalTexts("args").orElse(List.of()),
-                                true));
-        members.nothingElse();
-        return read;
+        return MembersSection.read(members, this, commands, service.has("attach"));
     }
 
     Map<String, Template> templates(Section section, String key) {

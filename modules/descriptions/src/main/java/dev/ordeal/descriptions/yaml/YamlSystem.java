@@ -159,7 +159,7 @@ class YamlSystem extends DescribedSystem
 
     /// For [Membership], which systems have whose description has `members`.
     public Launch launchToJoin(Placement node, NodeId leader) {
-        List<Template> arguments = leaders().joinArguments();
+        List<Template> arguments = leaders().members().joinArguments();
         if (arguments.isEmpty() && description.formation != null) {
             arguments = description.formation.joinArguments();
         }
@@ -225,12 +225,34 @@ class YamlSystem extends DescribedSystem
     /// For [Membership], which systems have whose description has `members`.
     public boolean change(Placement by, Membership.Change change, Duration timeout)
             throws IOException {
-        return leaders().change(description.commands.seen(by), change, timeout);
+        return leaders().change(by, change, timeout);
     }
 
     /// For [Membership] too.
     public Optional<String> whyNoTransfer() {
-        return lacking(leaders().transfers(), "transfer under members");
+        return lacking(leaders().members().transfer() != null, "transfer under members");
+    }
+
+    /// For [Membership] too.
+    public Optional<String> whyNoRemoval() {
+        return lacking(leaders().members().remove() != null, "list, add and remove under members");
+    }
+
+    /// For [Membership] too.
+    public Optional<String> whyNoDemotion() {
+        MembersSection.Learners learners = leaders().members().learners();
+        return lacking(
+                learners != null && learners.demote() != null, "learners and demote under members");
+    }
+
+    /// For [Membership] too.
+    public boolean demote(Placement by, NodeId voter, Duration timeout) throws IOException {
+        return leaders().demote(by, voter, timeout);
+    }
+
+    /// For [Membership] too.
+    public boolean rejoinsWithData() {
+        return leaders().members().rejoinsWithData();
     }
 
     final Optional<String> lacking(boolean there, String what) {

@@ -244,6 +244,74 @@ final class LeadersTest {
                         "the description of store has no command for it: add transfer under members");
     }
 
+    @Test
+    void aLearnerHasNoVoteAndIsPromotedWhenItIsToBeAdded() throws Exception {
+        Membership store =
+                (Membership)
+                        system(
+                                """
+                                leader: [test, "{id}", =, n2]
+                                members:
+                                  list: [cat, members]
+                                  learners: [grep, n, learners]
+                                  add: [sh, -c, "echo $0 | tee -a members > learners", "{id}"]
+                                  promote: [sh, -c, ": > learners"]
+                                  demote: [sh, -c, "echo $0 > learners", "{id}"]
+                                  remove: ["true"]
+                                """);
+        Placement leader = TemplateTest.placement();
+        Files.writeString(folder.resolve("members"), "n2\n");
+        Files.writeString(folder.resolve("learners"), "");
+        Change addition = new Change.Add(N1, new Address("10.0.0.1", 7001));
+
+        assertThat(store.change(leader, addition, WAIT)).isTrue();
+        assertThat(store.status(leader, WAIT).voters()).containsExactly(leader.id());
+        assertThat(store.status(leader, WAIT).learners()).containsExactly(N1);
+
+        assertThat(store.change(leader, addition, WAIT)).isTrue();
+        assertThat(store.status(leader, WAIT).voters()).containsExactly(N1, leader.id());
+
+        assertThat(store.whyNoDemotion()).isEmpty();
+        assertThat(store.demote(leader, N1, WAIT)).isTrue();
+        assertThat(store.status(leader, WAIT).learners()).containsExactly(N1);
+    }
+
+    @Test
+    void aStoreWithFixedMembersMayOnlyTransferItsLeadership() throws Exception {
+        Membership store =
+                (Membership)
+                        system(
+                                """
+                                leader: [test, "{id}", =, n2]
+                                members: {transfer: [sh, -c, "echo $0 > next", "{id}"]}
+                                """);
+        Placement leader = TemplateTest.placement();
+
+        assertThat(store.change(leader, new Change.Transfer(N1), WAIT)).isTrue();
+
+        assertThat(folder.resolve("next")).hasContent("n1");
+        assertThat(store.status(leader, WAIT).voters()).isEqualTo(leader.members());
+        assertThat(store.whyNoTransfer()).isEmpty();
+        assertThat(store.whyNoRemoval()).get().asString().endsWith("remove under members");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', true",
+        "'args: [--join]', false",
+        "'rejoins_with_data: false', false",
+        "'args: [--join], rejoins_with_data: true', true"
+    })
+    void aRemovedNodeKeepsItsDataUnlessItNeedsArgumentsToJoin(String keys, boolean keepsData)
+            throws IOException {
+        TestedSystem store =
+                system(
+                        "leader: [a]\nmembers: {list: [a], add: [b], remove: [c], %s}\n"
+                                .formatted(keys));
+
+        assertThat(((Membership) store).rejoinsWithData()).isEqualTo(keepsData);
+    }
+
     /// As in containers and network namespaces.
     @Test
     void nodesMayKnowEachOtherByOtherAddressesThanThisMachine() throws Exception {

@@ -187,6 +187,7 @@ public abstract class ClusterContract extends NodeLifeContract {
                         Control.DAMAGE_DISK,
                         Control.DAMAGE_FILES,
                         Control.MEMBERSHIP,
+                        Control.TRANSFER,
                         Control.REPLACE_DISK,
                         Control.STEPS,
                         Control.ELECTION_TIMEOUT,
@@ -210,7 +211,11 @@ public abstract class ClusterContract extends NodeLifeContract {
     @Test
     void whatCannotBeDoneToRealNodesIsTurnedDownWithAWayOut() {
         List<Fault> others =
-                Faults.all().stream().filter(fault -> !canBeDoneToRealNodes(fault)).toList();
+                Faults.all().stream()
+                        .filter(fault -> !canBeDoneToRealNodes(fault))
+                        // The service lacks it, on every cluster.
+                        .filter(fault -> !fault.needs().contains(Control.DEMOTION))
+                        .toList();
         assumeFalse(others.isEmpty(), "everything can be done to these nodes");
         for (Fault fault : others) {
             assertThat(cluster.whyUnsupported(fault))

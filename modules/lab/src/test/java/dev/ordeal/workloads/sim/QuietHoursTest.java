@@ -42,7 +42,8 @@ final class QuietHoursTest {
     private static boolean isValid(int seed) {
         Duration quiet = seed % 500 == 0 ? LONGEST : QUIET.get(seed % QUIET.size());
         Scenario scenario = scenario(seed, quiet);
-        return !scenario.spec().needs(Control.MEMBERSHIP)
+        return !(scenario.spec().needs(Control.MEMBERSHIP)
+                        || scenario.spec().needs(Control.TRANSFER))
                 || Simulated.run(scenario).verdict() instanceof Verdict.Valid;
     }
 

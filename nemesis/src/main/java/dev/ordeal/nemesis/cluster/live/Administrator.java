@@ -49,6 +49,11 @@ public final class Administrator {
         /// Requests a change from a node. The single response says whether it was made.
         void ask(NodeId node, Change change, Consumer<Boolean> onAnswer);
 
+        /// Asks a node to turn a voter into a learner. The single response says whether it did.
+        default void demote(NodeId node, NodeId voter, Consumer<Boolean> onAnswer) {
+            throw new UnsupportedOperationException("voters cannot be demoted");
+        }
+
         Address address(NodeId node);
 
         /// The nodes that must be members when no fault is in force: all except lost ones.
@@ -56,6 +61,11 @@ public final class Administrator {
 
         /// Whether members may be removed. Not while nodes may be lost for good, because too few could remain.
         boolean mayRemove();
+
+        /// Whether a request is enough to add this node. It is not if the node must be wiped first.
+        default boolean mayAdd(NodeId node) {
+            return true;
+        }
 
         /// The newest index that a node knows to be committed.
         default long committed() {
@@ -184,7 +194,7 @@ public final class Administrator {
         return newestLeader(leaders)
                 .map(leader ->
                         switch (injection.change()) {
-                            case REMOVE_ONE, REMOVE_LEADER ->
+                            case REMOVE_ONE, REMOVE_LEADER, DEMOTE ->
                                     Collections.disjoint(injection.nodes(), leader.voters());
                             case TRANSFER -> injection.nodes().contains(leader.node());
                             case SEVERAL -> done > 0;
@@ -294,6 +304,7 @@ public final class Administrator {
         switch (injection.change()) {
             case TRANSFER -> ask(leader, new Change.Transfer(injection.nodes().first()));
             case REPLACE -> replace(injection, leader);
+            case DEMOTE -> demote(leader, injection.nodes().first());
             case REMOVE_ONE, REMOVE_LEADER, SEVERAL ->
                     injection.nodes().forEach(node -> remove(leader, node, made -> {}));
         }
@@ -306,8 +317,17 @@ public final class Administrator {
         }
     }
 
+    private void demote(NodeStatus leader, NodeId voter) {
+        if (cluster.mayRemove()) {
+            askedToRemove = true;
+            cluster.demote(leader.node(), voter, openRequest(made -> {}));
+        }
+    }
+
     private void add(NodeStatus leader, NodeId node) {
-        ask(leader, new Change.Add(node, cluster.address(node)));
+        if (cluster.mayAdd(node)) {
+            ask(leader, new Change.Add(node, cluster.address(node)));
+        }
     }
 
     private void ask(NodeStatus leader, Change change) {
@@ -315,17 +335,19 @@ public final class Administrator {
     }
 
     private void ask(NodeStatus leader, Change change, Consumer<Boolean> onAnswer) {
+        cluster.ask(leader.node(), change, openRequest(onAnswer));
+    }
+
+    /// Counts a request as unanswered until the returned callback gets its answer.
+    private Consumer<Boolean> openRequest(Consumer<Boolean> onAnswer) {
         open++;
-        cluster.ask(
-                leader.node(),
-                change,
-                made -> {
-                    open--;
-                    if (made) {
-                        done++;
-                    }
-                    onAnswer.accept(made);
-                });
+        return made -> {
+            open--;
+            if (made) {
+                done++;
+            }
+            onAnswer.accept(made);
+        };
     }
 
     private List<NodeId> missing(NodeStatus leader) {

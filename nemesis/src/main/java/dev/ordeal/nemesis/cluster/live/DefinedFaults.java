@@ -17,6 +17,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
@@ -32,6 +34,14 @@ final class DefinedFaults {
     private static final FaultDefinition REPLACEMENT =
             FaultDefinition.of("replacement", At.ONE, FaultStep.of(Verb.LEAVE), FaultStep.wipe())
                     .undoneBy(FaultStep.of(Verb.JOIN));
+
+    private static final FaultDefinition REJOIN =
+            FaultDefinition.of(
+                    "membership",
+                    At.ONE,
+                    FaultStep.of(Verb.LEAVE),
+                    FaultStep.wipe(),
+                    FaultStep.of(Verb.JOIN));
 
     /// Completes with a sentence that quotes the first step that has failed.
     final CompletableFuture<String> failure = new CompletableFuture<>();
@@ -74,6 +84,18 @@ final class DefinedFaults {
         CompletableFuture<Void> turn = turns.awaitTurnToInject(injection);
         strikes.put(injection, new Strike(run, turn.thenCompose(began -> inject(run))));
         return turn;
+    }
+
+    /// Makes sure that a node is removed, wipes it, and lets it join again, before the steps of any other strike.
+    ///
+    /// @param onTurn runs when the steps begin, from when on the node is among the [#targets]
+    CompletableFuture<Void> rejoinEmpty(NodeId node, Runnable onTurn) {
+        SortedSet<NodeId> nodes = new TreeSet<>(List.of(node));
+        Injection injection = new Injection.Steps(REJOIN.name(), nodes, nodes);
+        StepRun run = new StepRun(REJOIN, nodes, tools);
+        CompletableFuture<Void> turn = turns.awaitNextTurn(injection).thenRun(onTurn);
+        strikes.put(injection, new Strike(run, turn.thenCompose(began -> inject(run))));
+        return heal(injection);
     }
 
     private FaultDefinition find(String name) {

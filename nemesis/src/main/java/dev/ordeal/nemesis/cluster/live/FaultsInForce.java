@@ -22,16 +22,11 @@ import dev.ordeal.nemesis.cluster.supervision.NodeWatch;
 import dev.ordeal.nemesis.cluster.supervision.RestartState;
 import dev.ordeal.nemesis.fault.Impairment;
 import dev.ordeal.nemesis.fault.Injection;
-import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.Explorable;
-import dev.ordeal.nemesis.system.Membership;
-import dev.ordeal.nemesis.system.NodeStatus;
-import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.WallClocks;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,7 +41,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -63,9 +57,6 @@ final class FaultsInForce {
 
     private static final Duration TELL_WAIT = Duration.ofSeconds(10);
 
-    /// A new server must catch up first. A node that is no longer leader may never answer.
-    private static final Duration CHANGE_WAIT = Duration.ofSeconds(5);
-
     private static final ProbeResult NO_SINGLE_MESSAGES =
             new ProbeResult(false, "this cluster cannot make single messages late");
 
@@ -81,6 +72,7 @@ final class FaultsInForce {
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("clocks").daemon().factory());
     private final Clocks clocks;
+    private final LiveMembers members;
     private final Administrator administrator;
     private final Repeats repeats;
     private final Chores chores;
@@ -125,21 +117,15 @@ final class FaultsInForce {
         this.diskFaults = diskFaults;
         Scheduler scheduler = cluster.scheduler();
         this.clocks = new Clocks(clockThread, scheduler::nanos, host::setClock);
-        this.administrator = new Administrator(scheduler, random.split(), new Members(), TIMEOUTS);
         this.chores = new Chores(Explorable.of(spec.system()), host, workers);
         this.outages = new Outages(CallsOutside.of(spec.system()));
         this.stops = new NodeStops(spec, host, workers, lives);
-        this.defined =
-                new DefinedFaults(
-                        new StepRun.Tools(
-                                spec,
-                                host,
-                                workers,
-                                watch,
-                                lives,
-                                stops,
-                                () -> recovering(change())),
-                        stepTurns);
+        StepRun.Tools tools =
+                new StepRun.Tools(
+                        spec, host, workers, watch, lives, stops, () -> recovering(change()));
+        this.defined = new DefinedFaults(tools, stepTurns);
+        this.members = new LiveMembers(cluster, tools, defined, () -> flips);
+        this.administrator = new Administrator(scheduler, random.split(), members, TIMEOUTS);
         this.repeats = new Repeats(scheduler, random.split());
     }
 
@@ -284,7 +270,11 @@ final class FaultsInForce {
         if (injection instanceof Injection.Stopped stop && !stops.outcome(stop).isDone()) {
             return stops.over(stop).thenCompose(down -> heal(stop));
         }
-        return stepTurns.heal(injection, () -> lift(injection));
+        CompletableFuture<Void> lifted = stepTurns.heal(injection, () -> lift(injection));
+        return injection instanceof Injection.Reconfigured
+                ? lifted.thenCompose(done -> members.awaitRejoin())
+                        .thenCompose(done -> membersAreLeftAlone())
+                : lifted;
     }
 
     private CompletableFuture<Void> lift(Injection injection) {
@@ -296,9 +286,17 @@ final class FaultsInForce {
         return switch (injection) {
             case Injection.DiskFailed failed ->
                     recovering(diskFaults.heal(failed, injections).thenCompose(works -> change()));
-            case Injection.Reconfigured reconfigured ->
-                    change().thenCompose(done -> administrator.heal(reconfigured))
-                            .thenCompose(done -> membersAreLeftAlone());
+            case Injection.Reconfigured reconfigured -> {
+                // A node that counts as killed is started by the same change.
+                List<NodeId> exited = members.listExited(reconfigured.nodes());
+                yield change(() -> exited.forEach(lives::kill))
+                        .thenCompose(done -> administrator.heal(reconfigured))
+                        .thenRun(() -> {
+                            if (reconfigured.change().takesVotes()) {
+                                members.queueRejoin(reconfigured.nodes());
+                            }
+                        });
+            }
             case Injection.AtOutside outside -> outages.heal(outside);
             case Injection.ClockSkew skewed when spec.clocks() ->
                     change().thenCompose(done -> onClocks(() -> clocks.heal(skewed)));
@@ -311,11 +309,15 @@ final class FaultsInForce {
         };
     }
 
+    /// Ends the excuse of removed nodes for exiting, unless another change is in force or a node has yet to rejoin.
     private CompletableFuture<Void> membersAreLeftAlone() {
-        return injections.stream().anyMatch(Injection.Reconfigured.class::isInstance)
-                ? CompletableFuture.completedFuture(null)
-                : workers.onEach(
-                        cluster.nodes(), node -> watch.of(node).noExcuse(Excuse.MEMBER_REMOVED));
+        if (injections.stream().anyMatch(Injection.Reconfigured.class::isInstance)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        members.noteRestored();
+        return workers.onEach(
+                cluster.nodes().stream().filter(members::mayAdd).toList(),
+                node -> watch.of(node).noExcuse(Excuse.MEMBER_REMOVED));
     }
 
     /// Sets the clocks right before the nodes start for the first time.
@@ -541,44 +543,5 @@ final class FaultsInForce {
     void close() {
         flapping.clear();
         clockThread.shutdownNow();
-    }
-
-    private final class Members implements Administrator.Administered {
-        @Override
-        public CompletableFuture<List<NodeStatus>> leaders() {
-            return cluster.leaders();
-        }
-
-        @Override
-        public void ask(NodeId node, Membership.Change change, Consumer<Boolean> onAnswer) {
-            if (change instanceof Membership.Change.Remove(NodeId removed)) {
-                watch.of(removed).excuse(Excuse.MEMBER_REMOVED);
-            }
-            Membership membership = (Membership) spec.system();
-            var unused =
-                    workers.ask(() -> membership.change(host.outside(node), change, CHANGE_WAIT))
-                            .whenComplete(
-                                    (made, failure) -> onAnswer.accept(Boolean.TRUE.equals(made)));
-        }
-
-        @Override
-        public Address address(NodeId node) {
-            // The address that the first members know.
-            return host.inside(node).address(TestedSystem.PEER);
-        }
-
-        @Override
-        public Collection<NodeId> expected() {
-            // Its caller decides whether a node that joined later becomes a member.
-            Set<NodeId> lost = cluster.lost();
-            return spec.ids().stream()
-                    .filter(node -> !lost.contains(node) && !defined.targets().contains(node))
-                    .toList();
-        }
-
-        @Override
-        public boolean mayRemove() {
-            return !flips && defined.targets().isEmpty();
-        }
     }
 }

@@ -38,7 +38,6 @@ import dev.ordeal.nemesis.cluster.upgrades.LiveDeployer;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
-import dev.ordeal.nemesis.fault.MembershipChange;
 import dev.ordeal.nemesis.fault.Moment;
 import dev.ordeal.nemesis.fault.OutsideFault;
 import dev.ordeal.nemesis.fault.Trigger;
@@ -53,7 +52,6 @@ import dev.ordeal.nemesis.system.FormsCluster;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.HttpStatuses;
 import dev.ordeal.nemesis.system.Leadership;
-import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
@@ -90,10 +88,6 @@ public final class LiveCluster implements Cluster {
 
     /// The interval between two questions about the leader while a strike waits for an election.
     private static final long ELECTION_POLL_NANOS = 20_000_000;
-
-    /// Not every system whose members can change can also transfer leadership.
-    private static final Fault TRANSFER =
-            new dev.ordeal.nemesis.fault.Membership(MembershipChange.TRANSFER);
 
     private final ClusterSpec spec;
     private final Scheduler scheduler;
@@ -564,9 +558,7 @@ public final class LiveCluster implements Cluster {
             return whyMissing(Control.OUTSIDE)
                     .or(() -> outside.whyNoTarget(CallsOutside.of(spec.system())));
         }
-        return fault.equals(TRANSFER) && spec.system() instanceof Membership membership
-                ? membership.whyNoTransfer().or(() -> Cluster.super.whyUnsupported(fault))
-                : Cluster.super.whyUnsupported(fault);
+        return Cluster.super.whyUnsupported(fault);
     }
 
     /// Only elections: the nodes report nothing else soon enough.

@@ -15,6 +15,7 @@ import dev.ordeal.nemesis.system.RepeatedRequests;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Which controls a live cluster offers. They depend on the tested system and on what runs the nodes.
 record LiveControls(TestedSystem system, NodeHost host) {
@@ -63,10 +64,9 @@ record LiveControls(TestedSystem system, NodeHost host) {
             case NO_ROUTE ->
                     Optional.of(
                             "this cluster cannot change the routes of its nodes, so use partition:one, or --cluster netns");
-            case MEMBERSHIP ->
-                    lacking(
-                            Membership.class,
-                            "have an API for it that Ordeal knows; in ordeal.yaml, describe it under members");
+            case MEMBERSHIP -> whyNoChange(this::whyNoRemoval);
+            case TRANSFER -> whyNoChange(Membership::whyNoTransfer);
+            case DEMOTION -> whyNoChange(Membership::whyNoDemotion);
             case ELECTION_TIMEOUT ->
                     lacking(ElectionTimeouts.class, "let their election timeouts be set");
 
@@ -87,6 +87,23 @@ record LiveControls(TestedSystem system, NodeHost host) {
                             .filter(why -> Explorable.of(system).chores().isEmpty());
             case LEADER -> lacking(Leadership.class, "say which of them leads");
         };
+    }
+
+    /// Why one kind of change of the members or the leader is impossible; empty if it is possible.
+    ///
+    /// @param whyNot asks a system that has an API for its members
+    private Optional<String> whyNoChange(Function<Membership, Optional<String>> whyNot) {
+        return system instanceof Membership membership
+                ? whyNot.apply(membership)
+                : lacking(
+                        Membership.class,
+                        "have an API for it that Ordeal knows; in ordeal.yaml, describe it under members");
+    }
+
+    private Optional<String> whyNoRemoval(Membership membership) {
+        return membership.rejoinsWithData()
+                ? membership.whyNoRemoval()
+                : membership.whyNoRemoval().or(() -> whyMissing(Control.REPLACE_DISK));
     }
 
     private Optional<String> whyNoDataFiles() {

@@ -3,9 +3,11 @@ package dev.ordeal.nemesis.cluster.live;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.NodeHost;
+import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.Membership.Change;
 import dev.ordeal.nemesis.system.NodeStatus;
+import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,7 +23,7 @@ record MemberSteps(Membership system, NodeHost host, StepRoles roles) {
     /// How long a node's start is put off until it has been added.
     private static final Duration ADD_BEFORE_START = Duration.ofSeconds(6);
 
-    /// The time for a removal to reach all nodes. One that still had the old list could count the vote of the emptied node.
+    /// The time for a change to reach all nodes. After a removal, one that still had the old list could count the vote of the emptied node.
     private static final Duration SPREAD_TIME = Duration.ofMillis(500);
 
     void remove(NodeId node, Duration limit) throws IOException, InterruptedException {
@@ -36,7 +38,16 @@ record MemberSteps(Membership system, NodeHost host, StepRoles roles) {
 
     /// Tries to add a node that is down. Some systems, such as etcd, need that before it starts; others only add a node that answers.
     void announce(NodeId node) throws IOException, InterruptedException {
-        boolean unused = request(addition(node), leader -> lists(leader, node), ADD_BEFORE_START);
+        long deadline = System.nanoTime() + ADD_BEFORE_START.toNanos();
+        while (System.nanoTime() < deadline) {
+            NodeStatus leader = awaitLeader(ADD_BEFORE_START.plus(REQUEST_TIMEOUT));
+            if (lists(leader, node) || send(leader, addition(node))) {
+                // The starting node may ask any other one whether it is a member.
+                Thread.sleep(SPREAD_TIME);
+                return;
+            }
+            Thread.sleep(RETRY_INTERVAL);
+        }
     }
 
     /// Adds a running node, and waits until it votes.
@@ -48,7 +59,16 @@ record MemberSteps(Membership system, NodeHost host, StepRoles roles) {
     }
 
     private Change addition(NodeId node) {
-        return new Change.Add(node, host.inside(node).address(TestedSystem.PEER));
+        return new Change.Add(node, findAddressForPeers(host, node));
+    }
+
+    /// Finds the address at which the other nodes reach a node: its port `peer`, or `client` if it has no such port.
+    static Address findAddressForPeers(NodeHost host, NodeId node) {
+        Placement inside = host.inside(node);
+        return inside.address(
+                inside.listen().containsKey(TestedSystem.PEER)
+                        ? TestedSystem.PEER
+                        : TestedSystem.CLIENT);
     }
 
     private static boolean lists(NodeStatus leader, NodeId node) {
@@ -60,19 +80,29 @@ record MemberSteps(Membership system, NodeHost host, StepRoles roles) {
             throws IOException, InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
         while (true) {
-            NodeStatus leader = roles.awaitLeader(limit.plus(REQUEST_TIMEOUT));
+            NodeStatus leader = awaitLeader(limit.plus(REQUEST_TIMEOUT));
             if (isDone.test(leader) || System.nanoTime() > deadline) {
                 return isDone.test(leader);
             }
-            try {
-                boolean unused =
-                        system.change(host.outside(leader.node()), change, REQUEST_TIMEOUT);
-            } catch (InterruptedException | ClusterException e) {
-                throw e;
-            } catch (Exception mayHaveHappened) {
-                // The next list of members tells.
-            }
+            boolean unused = send(leader, change); // The next list of members tells.
             Thread.sleep(RETRY_INTERVAL);
+        }
+    }
+
+    /// Waits for a leader, and returns its status with its members.
+    private NodeStatus awaitLeader(Duration limit) throws IOException, InterruptedException {
+        NodeStatus leader = roles.awaitLeader(limit);
+        return system.addMembersTo(leader, host.outside(leader.node()), REQUEST_TIMEOUT);
+    }
+
+    /// Sends a request once, and returns whether the leader has confirmed it. If not, it may still happen.
+    private boolean send(NodeStatus leader, Change change) throws InterruptedException {
+        try {
+            return system.change(host.outside(leader.node()), change, REQUEST_TIMEOUT);
+        } catch (InterruptedException | ClusterException e) {
+            throw e;
+        } catch (Exception mayHaveHappened) {
+            return false;
         }
     }
 }

@@ -2,9 +2,9 @@ package dev.ordeal.nemesis.cluster.live;
 
 import dev.ordeal.nemesis.fault.Injection;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ final class StepTurns {
 
     private record Waiting(Injection injection, boolean hasSteps, CompletableFuture<Void> turn) {}
 
-    private final Queue<Waiting> waiting = new ArrayDeque<>();
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
 
     /// The faults without steps that are not completely lifted, each with its latest strike.
     private final Map<Injection, Waiting> inForce = new HashMap<>();
@@ -46,6 +46,14 @@ final class StepTurns {
     /// Completes when the steps that inject a defined fault may run. Call [#endSteps] after them.
     CompletableFuture<Void> awaitTurnToInject(Injection injection) {
         return enqueue(injection, /* hasSteps= */ true);
+    }
+
+    /// As [#awaitTurnToInject], but ahead of all strikes that are waiting.
+    CompletableFuture<Void> awaitNextTurn(Injection injection) {
+        Waiting strike = new Waiting(injection, /* hasSteps= */ true, new CompletableFuture<>());
+        waiting.addFirst(strike);
+        advance();
+        return strike.turn;
     }
 
     /// Completes when the steps that undo the defined fault in force may run. Call [#endUndo] after them.

@@ -93,11 +93,12 @@ final class SimulatedRaftTest {
         assertThat(carried).extracting(Delivery::number).contains(1, 2, 3, 4);
     }
 
-    /// All but those that need messages with a size, connections, syncs that fail, a wall clock, or real files.
+    /// All but those that need messages with a size, connections, syncs that fail, a wall clock, real files, or demotions.
     static List<Fault> faults() {
         return Faults.all().stream()
                 .filter(fault -> !fault.needs().contains(Control.STEPS))
                 .filter(fault -> !fault.needs().contains(Control.NO_ROUTE))
+                .filter(fault -> !fault.needs().contains(Control.DEMOTION))
                 .filter(fault -> !fault.needs().contains(Control.THROTTLE))
                 .filter(fault -> !fault.needs().contains(Control.RESET))
                 .filter(fault -> !fault.needs().contains(Control.TCP))

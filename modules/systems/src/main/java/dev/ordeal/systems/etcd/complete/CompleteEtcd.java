@@ -12,7 +12,7 @@ import dev.ordeal.nemesis.system.DataFiles;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
-import dev.ordeal.nemesis.system.Leadership;
+import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.SelfContained;
@@ -31,9 +31,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// etcd with its weak modes, its leader, an image for containers, and all kinds of data.
+/// etcd with its weak modes, its leader, its members, an image for containers, and all kinds of data.
 public final class CompleteEtcd extends Etcd
-        implements Leadership, ContainerImage, DataFiles, SelfContained, Explorable {
+        implements Membership, ContainerImage, DataFiles, SelfContained, Explorable {
     /// The mode in which a node answers reads from its own state. etcd documents that they may be stale.
     private static final String SERIALIZABLE_READS = "serializable-reads";
 
@@ -164,6 +164,32 @@ public final class CompleteEtcd extends Etcd
                 leader.equals(status.path("header").path("member_id").asText()),
                 status.path("raftTerm").asLong(),
                 status.path("raftAppliedIndex").asLong());
+    }
+
+    @Override
+    public NodeStatus addMembersTo(NodeStatus status, Placement leader, Duration timeout)
+            throws IOException {
+        return openMembers(leader, timeout).addTo(status);
+    }
+
+    @Override
+    public boolean change(Placement by, Change change, Duration timeout) throws IOException {
+        return openMembers(by, timeout).change(change);
+    }
+
+    private static EtcdMembers openMembers(Placement node, Duration timeout) {
+        return new EtcdMembers(new JsonApi(node.address(CLIENT), "/v3/", "/v3beta/"), timeout);
+    }
+
+    /// etcd bans the ID of a removed member for good, and a data directory keeps its ID.
+    @Override
+    public boolean rejoinsWithData() {
+        return false;
+    }
+
+    @Override
+    public Launch launchToJoin(Placement node, NodeId leader) {
+        return launch(node).env("ETCD_INITIAL_CLUSTER_STATE", "existing");
     }
 
     @Override

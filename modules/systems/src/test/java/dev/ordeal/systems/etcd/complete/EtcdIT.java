@@ -17,7 +17,10 @@ import dev.ordeal.nemesis.fault.Disk;
 import dev.ordeal.nemesis.fault.DiskFailure;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.fault.Membership;
+import dev.ordeal.nemesis.fault.MembershipChange;
 import dev.ordeal.nemesis.process.ProcessCluster;
+import dev.ordeal.nemesis.system.NodeStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -198,6 +201,32 @@ class EtcdIT {
         asExpected(cut, false);
     }
 
+    @Test
+    void leadershipIsTransferredToEachNode() {
+        for (NodeId node : List.of(N1, N2)) {
+            Injection transfer = Membership.transferTo(node);
+            loop.runUntil(cluster.strike(transfer));
+            asExpected(transfer, true);
+            assertThat(NodeStatus.newestLeader(loop.runUntil(cluster.leaders())))
+                    .map(NodeStatus::node)
+                    .contains(node);
+            loop.runUntil(cluster.heal(transfer));
+        }
+    }
+
+    /// etcd ends a removed member, and never takes its data back.
+    @Test
+    void aRemovedNodeReturnsWithAnEmptyDiskAndCatchesUp() throws Exception {
+        assertThat(invoke(N1, Operation.write("kept", "1"))).isInstanceOf(Completion.Ok.class);
+        Injection removal =
+                new Injection.Reconfigured(MembershipChange.REMOVE_ONE, new TreeSet<>(Set.of(N2)));
+        loop.runUntil(cluster.strike(removal));
+        asExpected(removal, true);
+        loop.runUntil(cluster.heal(removal));
+        asExpected(removal, false);
+        saw(invoke(N2, Operation.read("kept")), "1");
+    }
+
     /// A probe takes less than a second, which a busy machine may need for one answer. So it is asked until it sees the change.
     private void asExpected(Injection injection, boolean inForce) {
         ProbeResult result = loop.runUntil(cluster.probe(injection, inForce));
@@ -213,11 +242,11 @@ class EtcdIT {
                 .get()
                 .asString()
                 .startsWith("etcd has no durable files: ");
-        assertThat(cluster.whyUnsupported(Faults.parse("membership:transfer").getFirst()))
+        assertThat(cluster.whyUnsupported(Faults.parse("membership:demote").getFirst()))
                 .get()
                 .asString()
-                .startsWith("etcd has no membership: ");
-        assertThat(Faults.parse("partition:leader,clock:jump,file"))
+                .startsWith("etcd cannot turn a voter into a learner");
+        assertThat(Faults.parse("partition:leader,clock:jump,file,membership"))
                 .allMatch(fault -> cluster.whyUnsupported(fault).isEmpty());
     }
 }

@@ -1,9 +1,13 @@
 // A key-value store on HashiCorp's Raft library. Followers redirect requests to the leader.
 //
-//	GET  /keys/KEY                  reads a value
-//	PUT  /keys/KEY[?was=OLD]        writes the body, if the key has the value OLD (empty: no value)
-//	POST /join?id=ID&peer=ADDRESS   adds a voter
-//	GET  /status                    names the leader
+//	GET  /keys/KEY                      reads a value
+//	PUT  /keys/KEY[?was=OLD]            writes the body, if the key has the value OLD (empty: no value)
+//	POST /join?id=ID&peer=ADDRESS       adds a voter, or gives a learner its vote
+//	POST /remove?id=ID                  removes a member
+//	POST /demote?id=ID                  turns a voter into a learner
+//	POST /transfer?id=ID&peer=ADDRESS   makes a voter the leader
+//	GET  /voters, /learners             list the IDs of the members
+//	GET  /status                        names the leader
 package main
 
 import (
@@ -32,6 +36,7 @@ var (
 	earlyAck   = flag.Bool("early-ack", false, "a bug: acknowledge writes before they are committed")
 
 	logEntries     = flag.Uint64("log-entries", 8192, "take a snapshot after this many entries, and keep as many in the log")
+	batchEntries   = flag.Int("batch-entries", 64, "send at most this many entries in one message")
 	fastHeartbeats = flag.Bool("fast-heartbeats", false, "a bug of the library: handle heartbeats beside the main loop")
 )
 
@@ -45,6 +50,8 @@ type response struct {
 	status int
 	body   string
 }
+
+type handler func(http.ResponseWriter, *http.Request) response
 
 // machine is the replicated state. Applied numbers its writes without gaps, unlike the index of Raft's log.
 type machine struct {
@@ -153,12 +160,43 @@ func (s server) redirect(w http.ResponseWriter, r *http.Request) response {
 	return response{http.StatusServiceUnavailable, "no leader"}
 }
 
-func (s server) join(w http.ResponseWriter, r *http.Request) response {
-	added := s.raft.AddVoter(raft.ServerID(r.FormValue("id")), raft.ServerAddress(r.FormValue("peer")), 0, timeout)
-	if err := added.Error(); err != nil {
-		return response{http.StatusInternalServerError, err.Error()}
+// administer makes a handler that begins a change of the members or the leader, and answers when that is done.
+func administer(change func(id raft.ServerID, peer raft.ServerAddress) raft.Future) handler {
+	return func(w http.ResponseWriter, r *http.Request) response {
+		done := change(raft.ServerID(r.FormValue("id")), raft.ServerAddress(r.FormValue("peer")))
+		if err := done.Error(); err != nil {
+			return response{http.StatusInternalServerError, err.Error()}
+		}
+		return response{http.StatusOK, ""}
 	}
-	return response{http.StatusOK, ""}
+}
+
+func (s server) join(id raft.ServerID, peer raft.ServerAddress) raft.Future {
+	return s.raft.AddVoter(id, peer, 0, timeout)
+}
+
+func (s server) remove(id raft.ServerID, _ raft.ServerAddress) raft.Future {
+	return s.raft.RemoveServer(id, 0, timeout)
+}
+
+func (s server) demote(id raft.ServerID, _ raft.ServerAddress) raft.Future {
+	return s.raft.DemoteVoter(id, 0, timeout)
+}
+
+func (s server) members(suffrage raft.ServerSuffrage) handler {
+	return func(w http.ResponseWriter, r *http.Request) response {
+		members := s.raft.GetConfiguration()
+		if err := members.Error(); err != nil {
+			return response{http.StatusInternalServerError, err.Error()}
+		}
+		var ids []string
+		for _, member := range members.Configuration().Servers {
+			if member.Suffrage == suffrage {
+				ids = append(ids, string(member.ID))
+			}
+		}
+		return response{http.StatusOK, strings.Join(ids, " ")}
+	}
 }
 
 func (s server) status(w http.ResponseWriter, r *http.Request) response {
@@ -167,9 +205,9 @@ func (s server) status(w http.ResponseWriter, r *http.Request) response {
 	return response{http.StatusOK, string(status)}
 }
 
-func route(path string, handler func(http.ResponseWriter, *http.Request) response) {
+func route(path string, handle handler) {
 	http.HandleFunc(path, func(w http.ResponseWriter, r *http.Request) {
-		answer := handler(w, r)
+		answer := handle(w, r)
 		w.WriteHeader(answer.status)
 		io.WriteString(w, answer.body)
 	})
@@ -208,6 +246,8 @@ func startRaft(state *machine) *raft.Raft {
 	config.SnapshotInterval = timeout / 2
 	config.SnapshotThreshold = *logEntries
 	config.TrailingLogs = *logEntries
+	config.MaxAppendEntries = *batchEntries
+	config.ShutdownOnRemove = false // A leader that has removed itself can then be added again.
 	node, err := raft.NewRaft(config, state, disk, disk, snapshots, serialHeartbeats{transport})
 	check(err)
 
@@ -238,7 +278,12 @@ func main() {
 	state := &machine{Values: map[string]string{}}
 	s := server{startRaft(state), state}
 	route("/keys/", s.keys)
-	route("/join", s.join)
+	route("/join", administer(s.join))
+	route("/remove", administer(s.remove))
+	route("/demote", administer(s.demote))
+	route("/transfer", administer(s.raft.LeadershipTransferToServer))
+	route("/voters", s.members(raft.Voter))
+	route("/learners", s.members(raft.Nonvoter))
 	route("/status", s.status)
 	check(http.ListenAndServe(*listen, nil))
 }
