@@ -59,7 +59,8 @@ public final class FailureOutput {
                             + "|quota exceeded|read-only file ?system|short write"
                             + "|(?<![\\w/.>])(disk|storage|device)(?![\\w./(]).{0,30}?\\b(fail|error|full|broken|fault|problem)"
                             + "|(?<![\\w/.])(f?(data)?sync|m?sync|flush|p?writ(e|ing)|persist|sav(e|ing))(\\(\\))?( [\\w./-]+){0,4}:? (failed|failure|error)"
-                            + "|\\b(cannot|can't|could not|couldn't|unable to|failed( to)?|error( while| in| on)?:?) (f?(data)?sync|flush|writ|persist|sav|stor)"
+                            + "|\\b(cannot|can't|could not|couldn't|unable to|failed( to)?|error( while| in| on)?:?) (f?(data)?sync|flush|writ|persist|sav|stor|renam|unlink|mkdir)"
+                            + "|\\b(cannot|can't|could not|couldn't|unable to|failed to) (create|delete|remove|move|truncate)\\b.{0,30}?(\\b(file|dir|directory|folder)\\b| /)"
                             + "|\\b(cannot|can't|could not|couldn't|unable to|failed|error)\\b.{0,40}\\b(to|on) (the )?disk\\b)");
 
     /// The expression of an assertion that checks the result of a call on the disk, as `fsync(fd) == 0` does.

@@ -41,6 +41,8 @@ final class ExcuseTest {
             strings = {
                 "the disk has failed",
                 "fsync failed, giving up",
+                "Exception in thread \"main\" java.io.IOException: Failed to rename snap.tmp to snap~    at store.Log.save(Log.java:7)",
+                "Exception in thread \"main\" java.io.IOException: Unable to create directory snap~    at store.Log.save(Log.java:7)",
                 "cannot write the journal~closing the listeners~bye",
                 "2027/01/15 08:00:01 sync /data/journal: input/output error",
                 "2027-01-15 08:00:03.679987 C | etcdserver: raft save state and entries error: no space left on device",

@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.fault.Chore;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.virtual.kernel.Requirements;
 import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.execute.Executor;
@@ -24,7 +25,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,12 +48,20 @@ final class TriggersIT {
     }
 
     private Scenario plan(String save, Strike... strikes) throws IOException {
+        return planWithProgram("store.py", save, strikes);
+    }
+
+    private Scenario planWithProgram(String program, String save, Strike... strikes)
+            throws IOException {
         Path file =
                 ExploredStore.in(
                         directory,
                         "settings: {SAVE: [" + save + "]}",
                         "chores: {greet: [echo, hello], refuse: ['false']}",
                         "invariants: {keys stay: {never_falls: 'starts with (\\d+) keys'}}");
+        Files.writeString(
+                directory.resolve(program), HtmlPage.resource(getClass(), "/explored/" + program));
+        Files.writeString(file, Files.readString(file).replace("store.py", program));
         RunSpec spec = ExploredStore.spec(file.toString(), 1);
         return Scenario.of(spec, Simulation.calm(spec))
                 .withTiming(Timing.CALM)
@@ -182,6 +194,36 @@ final class TriggersIT {
                 .extracting(Event::line)
                 .containsOnlyOnce("panic: [Errno 5] Input/output error");
         assertThat(run.verdict()).isInstanceOf(Verdict.Valid.class);
+    }
+
+    @Test
+    void everyCallThatChangesAFileCanFail() throws IOException {
+        Map<String, String> callsByEvent = new TreeMap<>();
+        callsByEvent.put("write submitted", "aio-write");
+        callsByEvent.put("fsync submitted", "aio-fsync");
+        callsByEvent.put("write sent", "sendfile");
+        callsByEvent.put("write spliced", "splice");
+        callsByEvent.put("write copied", "copy_file_range");
+        callsByEvent.put("truncate shortened", "truncate");
+        callsByEvent.put("truncate emptied", "O_TRUNC");
+        callsByEvent.put("create directory", "mkdir");
+        callsByEvent.put("unlink removed", "rmdir");
+        callsByEvent.put("create linked", "link");
+        callsByEvent.put("create symbolic", "symlink");
+        Stream<Strike> strikes =
+                callsByEvent.keySet().stream()
+                        .map(event ->
+                                new Strike(0, 0, 700 * MILLI, Faults.named("fail call"), 1)
+                                        .triggeredBy(new Trigger(event, 1, false).ofStart()));
+        Scenario plan = planWithProgram("file-calls.py", "rename", strikes.toArray(Strike[]::new));
+
+        Outcome run = run(plan);
+
+        assertThat(run.cut()).isNull();
+        assertThat(run.trace().events())
+                .extracting(Event::line)
+                .containsAll(
+                        callsByEvent.values().stream().map(call -> call + " returned 5").toList());
     }
 
     @Test

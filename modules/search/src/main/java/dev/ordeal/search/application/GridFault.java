@@ -14,7 +14,6 @@ import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
-import dev.ordeal.search.strategy.EventCatalog;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -90,8 +89,7 @@ public enum GridFault {
 
     /// The first of its faults that may strike there, aimed at the service; empty if there is none.
     Optional<Fault> at(Site site, List<Fault> allowed, Services services) {
-        if (!sites.contains(site.kind())
-                || (this == DISK_ERROR && !EventCatalog.writesOrSyncs(site.event()))) {
+        if (!sites.contains(site.kind())) {
             return Optional.empty();
         }
         return faults.stream()

@@ -65,7 +65,7 @@ public record MovedTrigger(Trigger trigger, boolean mayWrite) {
     private static boolean canStrikeAt(Fault fault, Step step) {
         return fault == CallFault.HOLD
                 ? !step.isOfDisk()
-                : fault != CallFault.FAIL || EventCatalog.writesOrSyncs(step.event());
+                : fault != CallFault.FAIL || Event.isOfDisk(step.event());
     }
 
     /// Of a stored trigger, only the name is known.

@@ -69,15 +69,12 @@ public final class EventCatalog {
         return kind.startsWith(Event.LOG + " ");
     }
 
-    public static boolean writesOrSyncs(String kind) {
-        return kind.startsWith("write ") || kind.startsWith("fsync ");
-    }
-
     /// Whether the nodes were seen to send messages, but never to change the contents of a file.
     public boolean showsNoDiskWrites() {
         return !(sends.isEmpty() && answers.isEmpty())
                 && Stream.concat(ofStart.stream(), ofDisk.stream())
-                        .noneMatch(kind -> writesOrSyncs(kind) || verb(kind).equals("truncate"));
+                        .map(EventCatalog::verb)
+                        .noneMatch(List.of("write", "fsync", "truncate")::contains);
     }
 
     public Optional<String> any(Rng rng) {

@@ -67,7 +67,7 @@ public record EventRule(
     /// The node at the event takes the place of a leader.
     static boolean fits(Fault fault, String event) {
         return !fault.aimsAtTheLeader()
-                && (fault != CallFault.FAIL || EventCatalog.writesOrSyncs(event))
+                && (fault != CallFault.FAIL || Event.isOfDisk(event))
                 && (fault != CallFault.HOLD || Event.isMessage(event));
     }
 

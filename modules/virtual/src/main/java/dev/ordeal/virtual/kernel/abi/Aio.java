@@ -11,4 +11,12 @@ public final class Aio {
     public static final int IOCB_CMD_PWRITEV = 8;
 
     private Aio() {}
+
+    public static boolean isWrite(int opcode) {
+        return opcode == IOCB_CMD_PWRITE || opcode == IOCB_CMD_PWRITEV;
+    }
+
+    public static boolean isFsync(int opcode) {
+        return opcode == IOCB_CMD_FSYNC || opcode == IOCB_CMD_FDSYNC;
+    }
 }

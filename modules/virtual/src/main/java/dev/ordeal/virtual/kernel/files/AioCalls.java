@@ -56,10 +56,12 @@ public final class AioCalls {
         return OK;
     }
 
+    /// If the call is to fail, its first write or fsync does. As on Linux, the error is in the completion of that request.
     public Result io_submit(LinuxThread thread, long ctx, long nr, long iocbpp) {
         if (!(thread.process.aioContexts.get(ctx) instanceof AioQueue context)) {
             return EINVAL;
         }
+        boolean mustFail = thread.failsCall();
         for (; thread.transferred < nr; thread.transferred++) {
             long iocb = thread.memory().i64(iocbpp + (long) Long.BYTES * thread.transferred);
             AioRequest request = new AioRequest(thread.process, access, iocb);
@@ -67,6 +69,9 @@ public final class AioCalls {
             if (rejection != null) {
                 request.close();
                 return thread.transferredOr(rejection);
+            }
+            if (mustFail && request.failUnlessRead()) {
+                mustFail = false;
             }
             context.submit(program, request);
         }

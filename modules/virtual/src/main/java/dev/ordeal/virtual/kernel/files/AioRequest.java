@@ -1,15 +1,13 @@
 package dev.ordeal.virtual.kernel.files;
 
-import static dev.ordeal.virtual.kernel.abi.Aio.IOCB_CMD_FDSYNC;
-import static dev.ordeal.virtual.kernel.abi.Aio.IOCB_CMD_FSYNC;
 import static dev.ordeal.virtual.kernel.abi.Aio.IOCB_CMD_PREAD;
 import static dev.ordeal.virtual.kernel.abi.Aio.IOCB_CMD_PREADV;
-import static dev.ordeal.virtual.kernel.abi.Aio.IOCB_CMD_PWRITE;
 import static dev.ordeal.virtual.kernel.abi.Aio.IOCB_CMD_PWRITEV;
 import static dev.ordeal.virtual.kernel.abi.Aio.IOCB_FLAG_RESFD;
 import static dev.ordeal.virtual.kernel.abi.Errno.EBADF;
 import static dev.ordeal.virtual.kernel.abi.Errno.EFAULT;
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
+import static dev.ordeal.virtual.kernel.abi.Errno.EIO;
 import static dev.ordeal.virtual.kernel.abi.Errno.ENOSPC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_ACCMODE;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
@@ -18,6 +16,7 @@ import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
 import static dev.ordeal.virtual.kernel.files.DiskAccess.BUFFER;
 
+import dev.ordeal.virtual.kernel.abi.Aio;
 import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Structs.Iocb;
@@ -52,6 +51,8 @@ final class AioRequest {
 
     /// The supervisor's copy of the file descriptor, which the program may close meanwhile.
     private final int real;
+
+    private boolean fails;
 
     AioRequest(LinuxProcess process, DiskAccess access, long address) {
         this.process = process;
@@ -97,11 +98,17 @@ final class AioRequest {
     }
 
     private boolean isWrite() {
-        return opcode() == IOCB_CMD_PWRITE || opcode() == IOCB_CMD_PWRITEV;
+        return Aio.isWrite(opcode());
     }
 
     private boolean isFsync() {
-        return opcode() == IOCB_CMD_FSYNC || opcode() == IOCB_CMD_FDSYNC;
+        return Aio.isFsync(opcode());
+    }
+
+    /// Lets it complete with `EIO` and without an effect, unless it only reads. Returns whether it will.
+    boolean failUnlessRead() {
+        fails = !isRead();
+        return fails;
     }
 
     /// Why `io_submit` does not take it; null if it does.
@@ -131,6 +138,9 @@ final class AioRequest {
     Result carryOut() {
         if (completions != null) {
             completions.add(1);
+        }
+        if (fails) {
+            return EIO;
         }
         try {
             if (isFsync()) {

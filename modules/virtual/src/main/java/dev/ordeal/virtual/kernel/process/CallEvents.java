@@ -1,9 +1,14 @@
 package dev.ordeal.virtual.kernel.process;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CREAT;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_TRUNC;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.virtual.kernel.abi.Aio;
+import dev.ordeal.virtual.kernel.abi.Structs.Iocb;
 import dev.ordeal.virtual.kernel.abi.Structs.Msghdr;
+import dev.ordeal.virtual.kernel.abi.Structs.OpenHow;
 import dev.ordeal.virtual.kernel.fd.Console;
 import dev.ordeal.virtual.kernel.fd.FileDescription;
 import dev.ordeal.virtual.kernel.host.Linux;
@@ -15,6 +20,7 @@ import dev.ordeal.virtual.world.Datagrams;
 import dev.ordeal.virtual.world.Endpoint;
 import dev.ordeal.virtual.world.Event;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -55,20 +61,50 @@ final class CallEvents {
             case SENDMSG -> ofMsghdr(thread, second);
             // A batch of datagrams is the event of its first one.
             case SENDMMSG -> (int) third > 0 && isUdp(thread) ? ofMsghdr(thread, second) : null;
-            case PWRITE64, PWRITEV, PWRITEV2 -> ofOpenFile("write", thread);
-            case FSYNC, FDATASYNC -> ofOpenFile("fsync", thread);
-            case FTRUNCATE, FALLOCATE -> ofOpenFile("truncate", thread);
+            case PWRITE64, PWRITEV, PWRITEV2, SENDFILE -> ofOpenFile("write", thread, first);
+            case SPLICE, COPY_FILE_RANGE -> ofOpenFile("write", thread, third);
+            case IO_SUBMIT -> ofSubmission(thread, second, third);
+            case FSYNC, FDATASYNC, SYNCFS -> ofOpenFile("fsync", thread, first);
+            case FTRUNCATE, FALLOCATE -> ofOpenFile("truncate", thread, first);
+            case TRUNCATE -> ofName("truncate", thread, AT_FDCWD, first);
             case MSYNC -> ofPath(thread, "fsync", "mapping");
             case RENAME -> ofPath(thread, "rename", memory.text(second));
             case RENAMEAT, RENAMEAT2 -> ofPath(thread, "rename", memory.text(thread.arguments[3]));
             case UNLINK -> ofPath(thread, "unlink", memory.text(first));
             case UNLINKAT -> ofPath(thread, "unlink", memory.text(second));
-            case OPEN ->
-                    (second & O_CREAT) == 0 ? null : ofPath(thread, "create", memory.text(first));
-            case OPENAT ->
-                    (third & O_CREAT) == 0 ? null : ofPath(thread, "create", memory.text(second));
+            case RMDIR -> ofName("unlink", thread, AT_FDCWD, first);
+            case OPEN -> ofOpen(thread, AT_FDCWD, first, second);
+            case OPENAT -> ofOpen(thread, first, second, third);
+            case OPENAT2 -> ofOpen(thread, first, second, memory.i32(third + OpenHow.FLAGS));
+            case CREAT, MKDIR, MKNOD -> ofName("create", thread, AT_FDCWD, first);
+            case MKDIRAT, MKNODAT -> ofName("create", thread, first, second);
+            case LINK, SYMLINK -> ofName("create", thread, AT_FDCWD, second);
+            case LINKAT -> ofName("create", thread, third, thread.arguments[3]);
+            case SYMLINKAT -> ofName("create", thread, second, third);
             default -> null;
         };
+    }
+
+    private static @Nullable Event ofOpen(
+            LinuxThread thread, long dirfd, long pathname, long flags) {
+        if ((flags & O_CREAT) != 0) {
+            return ofPath(thread, "create", thread.memory().text(pathname));
+        }
+        return (flags & O_TRUNC) == 0 ? null : ofName("truncate", thread, dirfd, pathname);
+    }
+
+    /// Returns the event of the first request of an `io_submit` that writes or syncs a file.
+    private static @Nullable Event ofSubmission(LinuxThread thread, long nr, long iocbpp) {
+        Memory memory = thread.memory();
+        for (long i = 0; i < nr; i++) {
+            ByteBuffer iocb = memory.structure(memory.i64(iocbpp + Long.BYTES * i), Iocb.SIZE);
+            int opcode = iocb.getShort(Iocb.AIO_LIO_OPCODE);
+            if (Aio.isWrite(opcode) || Aio.isFsync(opcode)) {
+                String verb = Aio.isWrite(opcode) ? "write" : "fsync";
+                return ofOpenFile(verb, thread, iocb.getInt(Iocb.AIO_FILDES));
+            }
+        }
+        return null;
     }
 
     private static boolean isUdp(LinuxThread thread) {
@@ -94,7 +130,7 @@ final class CallEvents {
         int fd = (int) thread.arguments[0];
         FileDescription description = thread.process.fds.get(fd);
         if (description == null) {
-            return ofOpenFile("write", thread);
+            return ofOpenFile("write", thread, fd);
         }
         Program program = thread.process.program;
         if (description instanceof Console) {
@@ -164,10 +200,19 @@ final class CallEvents {
         return thread.memory().gather(parts);
     }
 
-    private static @Nullable Event ofOpenFile(String verb, LinuxThread thread) {
-        String path =
-                Linux.readlink(
-                        "/proc/" + thread.process.hostPid + "/fd/" + (int) thread.arguments[0]);
+    private static @Nullable Event ofOpenFile(String verb, LinuxThread thread, long fd) {
+        String path = Linux.readlink("/proc/" + thread.process.hostPid + "/fd/" + (int) fd);
+        return ofPathAtRisk(verb, thread, path);
+    }
+
+    /// @param pathname the address of a path, which may be relative to `dirfd`
+    private static @Nullable Event ofName(
+            String verb, LinuxThread thread, long dirfd, long pathname) {
+        return ofPathAtRisk(verb, thread, Paths.argument(thread, (int) dirfd, pathname));
+    }
+
+    /// Null unless a power failure can undo changes of this file.
+    private static @Nullable Event ofPathAtRisk(String verb, LinuxThread thread, String path) {
         return thread.process.program.paths.isAtRisk(path) ? ofPath(thread, verb, path) : null;
     }
 

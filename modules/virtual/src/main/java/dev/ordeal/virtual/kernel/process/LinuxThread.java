@@ -202,6 +202,11 @@ public final class LinuxThread extends Strand {
         return tid;
     }
 
+    /// Whether the fault `fail` has hit its present call.
+    public boolean failsCall() {
+        return watch.failsCall();
+    }
+
     public Memory memory() {
         return process.memory;
     }

@@ -126,7 +126,8 @@ public final class TimeSlice {
     }
 
     private Result answer(LinuxThread thread) {
-        if (thread.watch.failsCall()) {
+        // The handler of io_submit reports the error in the completion of a request.
+        if (thread.failsCall() && thread.call != SystemCall.IO_SUBMIT) {
             return Errno.EIO;
         }
         try {
